@@ -9,15 +9,15 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
-from kafkalint.audit.linking import Linked, link
-from kafkalint.audit.options import Options
-from kafkalint.audit.overrides import (
+from kafkalint.audit.answers import (
     Answers,
     answers_of,
     is_production,
     narrowed_caveat,
     withdrawal_notice,
 )
+from kafkalint.audit.linking import Linked, link
+from kafkalint.audit.options import Options
 from kafkalint.audit.reading import Parts, Trial, read
 from kafkalint.core import crashes, log
 from kafkalint.core.missing_inputs import InputKind, MissingInput

@@ -86,8 +86,8 @@ def _is_relevant(
 ) -> bool:
     if notice.kind == "bug" or not notice.path or notice.path in own_paths:
         return True
-    is_gap = notice.kind in INCOMPLETE_KINDS or bool(notice.deployment)
-    if not is_gap and notice.path in other_paths:
+    is_unchecked = notice.kind in INCOMPLETE_KINDS or bool(notice.deployment)
+    if not is_unchecked and notice.path in other_paths:
         return False
     return options.environment != AUTO or _may_be_selected(notice, options)
 

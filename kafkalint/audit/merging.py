@@ -64,7 +64,7 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
         commit_state="none",
         untracked_paths=(),
         affected=None,
-        gaps=(),
+        unchecked_parts=(),
         known_from=NO_REASON,
         unconfigured_baseline="",
     )

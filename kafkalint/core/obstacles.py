@@ -1,7 +1,7 @@
 """The next step for a Kubernetes deployment that could not be evaluated.
 
-Readers describe the obstacle, and `Obstacle.offer` alone chooses the advice. It never offers a
-command that would stop where kafkalint did.
+Readers describe the obstacle, and `RenderObstacle.offer` alone chooses the advice. It never offers
+a command that would stop where kafkalint did.
 """
 
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ from kafkalint.core.phrases import Reason, phrase
 
 
 @dataclass(frozen=True, kw_only=True)
-class Obstacle:
+class RenderObstacle:
     """What the files show about the way to evaluate a deployment. Empty texts do not apply.
 
     Attributes:

@@ -100,7 +100,7 @@ class Note(StrEnum):
     UNCHECKED = "unchecked"
     OUTSIDE_PRODUCTION = "outside-production"
     IGNORED_EDIT = "ignored-edit"
-    ACCEPTED_GAP = "accepted-gap"
+    ACCEPTED_UNCHECKED = "accepted-unchecked"
     ACCEPTED_FINDING = "accepted-finding"
     ADDED_SUPPRESSION = "added-suppression"
     CHANGED_STATEMENT = "changed-statement"
@@ -129,7 +129,7 @@ def serious_findings_of(report: Report, cluster: Cluster) -> list[Finding]:
 
 
 def exit_status(report: Report, conditions: PassConditions) -> ExitStatus:
-    """Return the exit status. Findings take precedence over crashes, and those over gaps."""
+    """Return the exit status. Findings outrank crashes, and those an incomplete audit."""
     required = _required_verdicts(report) if conditions.require_ready else set()
     lacks_history = any(notice.find("git.no-merge-base") for notice in report.notices)
     if lacks_history and not conditions.allow_incomplete:
@@ -224,8 +224,8 @@ def notes(report: Report) -> Iterator[Note]:
     yield from filter(None, map(_note_on_effect, report.changes))
     if any(notice.is_ignored_edit for notice in report.notices):
         yield Note.IGNORED_EDIT
-    if any(gap.is_accepted for gap in report.gaps):
-        yield Note.ACCEPTED_GAP
+    if any(part.is_accepted for part in report.unchecked_parts):
+        yield Note.ACCEPTED_UNCHECKED
     if any(finding.comparison.is_accepted and not finding.effect for finding in report.findings):
         yield Note.ACCEPTED_FINDING
     elif any(notice.is_added_suppression for notice in report.notices):

@@ -1,4 +1,4 @@
-"""The report of an audit: its findings, its undecided and passed checks, and its gaps."""
+"""The report of an audit: its findings, undecided and passed checks, and unchecked parts."""
 
 import posixpath
 from collections import defaultdict
@@ -47,7 +47,7 @@ class Passed(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Gap:
+class UncheckedPart:
     """A cluster or file that makes the check of a pull request incomplete.
 
     Attributes:
@@ -134,7 +134,7 @@ class Report(Record):
     used_paths: frozenset[str] = frozenset()  # those files, and the empty or unreadable ones
     affected: Mapping[Cluster, Checklist | None] | None = None
     """In a comparison, the changed clusters with their checklists in the base; None if added."""
-    gaps: tuple[Gap, ...] = ()
+    unchecked_parts: tuple[UncheckedPart, ...] = ()
     commit_state: CommitState = "none"  # decides which command adds a trailer
     untracked_paths: tuple[str, ...] = ()  # the files that this command must add first
     matching_entries: Callable[[Selectors, str, Origin, AuditedCluster], tuple[Match, ...]] = (
@@ -246,9 +246,9 @@ class Report(Record):
         for cluster in self.clusters:
             paths.update(cluster.source.outputs.files if cluster.source.outputs else ())
         paths.discard("")
-        of_gaps = {gap.notice for gap in self.gaps}  # These are about a cluster, not a file.
+        about_clusters = {part.notice for part in self.unchecked_parts}
         return [
-            notice._replace(is_partial=notice.path in paths and notice not in of_gaps)
+            notice._replace(is_partial=notice.path in paths and notice not in about_clusters)
             for notice in first_per_chart(self.notices)
         ]
 

@@ -7,7 +7,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
 from kafkalint.engine.comparison.suppression_entries import development_entry, path_pattern
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.report import CommitState, Gap, Report
+from kafkalint.engine.report import CommitState, Report, UncheckedPart
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters.localization import listed, say
@@ -24,7 +24,7 @@ _PROGRAMS: Mapping[CommitState, Sequence[str]] = {
     "merged": [],
 }
 
-type Results = Sequence[Finding | Gap]
+type Results = Sequence[Finding | UncheckedPart]
 
 
 class Step(NamedTuple):
@@ -36,11 +36,11 @@ class Step(NamedTuple):
 
 def failing_results(report: Report) -> Results:
     """Return all results of a report that may need to be accepted."""
-    return (*report.active, *report.gaps)
+    return (*report.active, *report.unchecked_parts)
 
 
 def commands(report: Report, results: Results, separator: str = " ") -> list[str]:
-    """Return alternative commands that each accept all effects and gaps, the preferred first."""
+    """Return alternative commands that each accept all results, the preferred first."""
     options = [f"--trailer {shell_words.quote(trailer)}" for trailer in _trailers(results)]
     programs = _PROGRAMS[report.commit_state] if options else ()
     prefix = ""
@@ -117,8 +117,8 @@ def _trailers(results: Results) -> list[str]:
     return list(dict.fromkeys(filter(None, map(_trailer, results))))
 
 
-def _trailer(result: Finding | Gap) -> str:
-    return result.trailer if isinstance(result, Gap) else result.comparison.trailer
+def _trailer(result: Finding | UncheckedPart) -> str:
+    return result.trailer if isinstance(result, UncheckedPart) else result.comparison.trailer
 
 
 def _trailer_remarks(report: Report) -> Iterator[Step]:
@@ -130,11 +130,13 @@ def _trailer_remarks(report: Report) -> Iterator[Step]:
 
 def _after_merge(report: Report, results: Results) -> Iterator[Step]:
     """Yield how a check without a base passes, where no trailer accepts an unreadable file."""
-    gaps = [result for result in results if isinstance(result, Gap) and result.trailer]
-    notices = [gap.read_error for gap in gaps if gap.read_error]
+    unchecked_parts = [
+        result for result in results if isinstance(result, UncheckedPart) and result.trailer
+    ]
+    notices = [part.read_error for part in unchecked_parts if part.read_error]
     if not notices:
         return
-    loses_cluster = any(gap.cluster and gap.read_error for gap in gaps)
+    loses_cluster = any(part.cluster and part.read_error for part in unchecked_parts)
     if loses_cluster or not report.excludable.issuperset(item.deployment for item in notices):
         yield Step(say("accept.allow-incomplete"))
         return

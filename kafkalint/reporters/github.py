@@ -69,9 +69,9 @@ def _incompleteness(report: Report) -> Iterator[tuple[str, list[str]]]:
             yield "The check is incomplete", lines
     if report.unread:
         yield "Clusters not audited", [f"{each.name}: {each.reason}" for each in report.unread]
-    if gaps := [gap for gap in report.gaps if gap.trailer]:
-        lines = [": ".join(filter(None, (gap.path, str(gap.text)))) for gap in gaps]
-        yield "The check is incomplete", [*lines, *acceptance.lines(report, gaps)]
+    if unchecked_parts := [part for part in report.unchecked_parts if part.trailer]:
+        lines = [": ".join(filter(None, (part.path, str(part.text)))) for part in unchecked_parts]
+        yield "The check is incomplete", [*lines, *acceptance.lines(report, unchecked_parts)]
 
 
 def _as_text(lines: Sequence[str]) -> str:

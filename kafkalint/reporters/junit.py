@@ -37,8 +37,8 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 def _files_suite(report: Report, problems: Sequence[Notice]) -> ElementTree.Element:
     suite = ElementTree.Element("testsuite", name="files")
     for notice in problems:
-        gaps = [gap for gap in report.gaps if gap.notice == notice]
-        advice = "\n".join(acceptance.lines(report, gaps))
+        unchecked_parts = [part for part in report.unchecked_parts if part.notice == notice]
+        advice = "\n".join(acceptance.lines(report, unchecked_parts))
         _test(suite, notice.path or notice.kind, "error", notice.message, advice)
     if not problems:
         _test(suite, "clusters", "error", "no file describes a Kafka cluster")

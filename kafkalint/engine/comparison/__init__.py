@@ -10,7 +10,7 @@ finding too. A removed cluster is only in `Report.all_clusters`, and its locatio
 An edit that `ignore_changes` hides has no effect, so `ignored_edits` reports it as a notice.
 `takeovers` finds the production clusters that a deployment outside production begins to change.
 
-`acceptance` applies commit trailers to effects and to the gaps that make a check incomplete. For
+`acceptance` applies commit trailers to effects and to the unchecked parts of a pull request. For
 what still fails, it chooses a trailer (`trailer_labels`) or an entry of `suppress`
 (`suppression_entries`). `added_suppressions` shows the reviewer what the change suppresses, and
 `suppression_reach` keeps old suppressions out of further production clusters.

@@ -20,7 +20,7 @@ from kafkalint.engine.comparison.suppression_entries import Entries
 from kafkalint.engine.comparison.trailer_labels import Target, offered_labels
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import PassConditions
-from kafkalint.engine.report import Gap, Report
+from kafkalint.engine.report import Report, UncheckedPart
 from kafkalint.engine.suppression.expiry import invalid_reason
 from kafkalint.model import Cluster
 from kafkalint.syntax.placeholders import REASON
@@ -61,24 +61,28 @@ def with_acceptance(report: Report, messages: str, criteria: Criteria) -> Report
     for finding in _with_entries(report, names, criteria):
         findings.append(trailers.decide(finding) if finding.effect else finding)
 
-    gaps = []
+    unchecked_parts = []
     accepted_notices = {}
-    for gap in _all_gaps(report):
-        reason, trailer = trailers.decide_gap(gap, changes)
+    for part in _all_unchecked_parts(report):
+        reason, trailer = trailers.decide_unchecked(part, changes)
         if reason:
-            message = phrase("accept.gap", cause=gap.cause, reason=visible(report.hide(reason)))
-            accepted_notices[gap.notice] = gap.notice._replace(kind="compared", text=message)
-        gaps.append(replace(gap, trailer="" if reason else trailer, is_accepted=bool(reason)))
+            message = phrase(
+                "accept.unchecked", cause=part.cause, reason=visible(report.hide(reason))
+            )
+            accepted_notices[part.notice] = part.notice._replace(kind="compared", text=message)
+        unchecked_parts.append(
+            replace(part, trailer="" if reason else trailer, is_accepted=bool(reason))
+        )
     # Several clusters can need one unreadable file, and each of them must accept that.
-    for gap in gaps:
-        if not gap.is_accepted:
-            accepted_notices.pop(gap.notice, None)
+    for part in unchecked_parts:
+        if not part.is_accepted:
+            accepted_notices.pop(part.notice, None)
     notices = [accepted_notices.get(notice, notice) for notice in report.notices]
     return replace(
         report,
         findings=tuple(findings),
         changes=changes,
-        gaps=tuple(gaps),
+        unchecked_parts=tuple(unchecked_parts),
         notices=[*notices, *trailers.notices()],
     )
 
@@ -110,15 +114,17 @@ def _separately_accepted(findings: Iterable[Finding]) -> Iterator[Finding]:
             yield finding
 
 
-def _all_gaps(report: Report) -> Iterator[Gap]:
-    """Yield the gaps of clusters, and one for every other notice that makes a check incomplete."""
-    yield from report.gaps
-    known = {gap.notice for gap in report.gaps}
+def _all_unchecked_parts(report: Report) -> Iterator[UncheckedPart]:
+    """Yield the unchecked parts of clusters, and one for each other notice of incompleteness."""
+    yield from report.unchecked_parts
+    known = {part.notice for part in report.unchecked_parts}
     for notice in report.notices:
         if notice.kind == "unreadable" and notice not in known:
-            owners = [gap.cluster for gap in report.gaps if notice.path in gap.paths]
+            owners = [part.cluster for part in report.unchecked_parts if notice.path in part.paths]
             for cluster in owners or [None]:
-                yield Gap(notice.path, notice.line, notice.text, cluster=cluster, read_error=notice)
+                yield UncheckedPart(
+                    notice.path, notice.line, notice.text, cluster=cluster, read_error=notice
+                )
 
 
 class _ClusterNames:
@@ -126,9 +132,9 @@ class _ClusterNames:
 
     def __init__(self, report: Report) -> None:
         clusters = {cluster.id: cluster for cluster in report.all_clusters}
-        for gap in report.gaps:
-            if gap.cluster:
-                clusters.setdefault(gap.cluster.id, gap.cluster)
+        for part in report.unchecked_parts:
+            if part.cluster:
+                clusters.setdefault(part.cluster.id, part.cluster)
         names = display_names([*clusters.values()]) | display_names(report.all_clusters)
         self._by_id = {cluster.id: report.hide(name) for cluster, name in names.items()}
         self._subjects = Counter(
@@ -156,7 +162,7 @@ class _ClusterNames:
 
 
 class _Trailers:
-    """Matches the trailers of a change to its effects and gaps, and records the ignored ones."""
+    """Matches a change's trailers to its effects and unchecked parts, and records ignored ones."""
 
     def __init__(
         self, report: Report, names: _ClusterNames, messages: str, criteria: Criteria
@@ -166,7 +172,7 @@ class _Trailers:
         self._names = names
         effects = (result for result in (*report.changes, *report.active) if result.effect)
         targets = [self._target(effect) for effect in effects if criteria.is_failure(effect)]
-        targets += map(self._gap_target, _all_gaps(report))
+        targets += map(self._unchecked_target, _all_unchecked_parts(report))
         self._offered = offered_labels(targets)
         texts = map(_unwrapped, _TRAILER.split(messages)[1:])
         self._why_ignored = dict.fromkeys(texts, _UNUSED)
@@ -192,11 +198,11 @@ class _Trailers:
         trailer = _trailer(self._offered[self._target(effect)])
         return effect._replace(comparison=replace(details, trailer=trailer))
 
-    def decide_gap(self, gap: Gap, effects: Sequence[Finding]) -> tuple[str, str]:
-        """Return the reason for which a gap is accepted, if any, and the trailer to offer."""
-        offered = self._offered[self._gap_target(gap)]
-        labels = [f"incomplete {subject}" for subject in self._gap_subjects(gap)]
-        related = _effects_on(gap.cluster, effects) if gap.cluster else []
+    def decide_unchecked(self, part: UncheckedPart, effects: Sequence[Finding]) -> tuple[str, str]:
+        """Return why an unchecked part is accepted, if it is, and the trailer to offer."""
+        offered = self._offered[self._unchecked_target(part)]
+        labels = [f"incomplete {subject}" for subject in self._unchecked_subjects(part)]
+        related = _effects_on(part.cluster, effects) if part.cluster else []
         reason = self._reason([offered, *labels]) or _first(map(_accepted_reason, related))
         trailer = _first(effect.comparison.trailer for effect in related) or _trailer(offered)
         return reason, "" if self._criteria.conditions.allow_incomplete else trailer
@@ -222,16 +228,16 @@ class _Trailers:
             scope=self._names.scope(effect),
         )
 
-    def _gap_target(self, gap: Gap) -> Target:
-        subject = self._gap_subjects(gap)[0]
-        if gap.cluster:
-            return Target("incomplete", "incomplete cluster", subject, (gap.cluster.id,))
+    def _unchecked_target(self, part: UncheckedPart) -> Target:
+        subject = self._unchecked_subjects(part)[0]
+        if part.cluster:
+            return Target("incomplete", "incomplete cluster", subject, (part.cluster.id,))
         return Target("incomplete", "incomplete file", subject, ())
 
-    def _gap_subjects(self, gap: Gap) -> list[str]:
-        names = self._names.aliases(gap.cluster) if gap.cluster else []
-        files = [f"file {gap.path}", gap.path] if gap.path else ["check"]
-        if deployment := gap.notice.deployment:
+    def _unchecked_subjects(self, part: UncheckedPart) -> list[str]:
+        names = self._names.aliases(part.cluster) if part.cluster else []
+        files = [f"file {part.path}", part.path] if part.path else ["check"]
+        if deployment := part.notice.deployment:
             files += [deployment, f"{deployment}/"]
         return [*(f"cluster {name}" for name in names), *names, *files]
 

@@ -1,6 +1,6 @@
 """Finds the production clusters of which the head checks less than the base.
 
-Such a gap makes the check of a pull request incomplete: the absence of findings proves nothing.
+That makes the check of a pull request incomplete: the absence of findings proves nothing.
 """
 
 import posixpath
@@ -15,7 +15,7 @@ from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison import Comparison, input_paths, is_switched_off, leaves_gitops
-from kafkalint.engine.report import Gap, Report
+from kafkalint.engine.report import Report, UncheckedPart
 from kafkalint.engine.requirements import Assessment, Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import is_sample
@@ -34,8 +34,8 @@ class _Loss(NamedTuple):
     fix: Reason
 
 
-def lost_coverage(comparison: Comparison) -> Iterator[Gap]:
-    """Yield a redacted gap for every production cluster that is gone, demoted or less decided."""
+def lost_coverage(comparison: Comparison) -> Iterator[UncheckedPart]:
+    """Yield, redacted, every production cluster that is gone, demoted or less decided."""
     names = display_names(comparison.base.clusters) | display_names(comparison.head.clusters)
     for base in comparison.base.clusters:
         if base in comparison.pairing.not_removed or not comparison.deployment(base).exists:
@@ -60,7 +60,7 @@ def lost_coverage(comparison: Comparison) -> Iterator[Gap]:
         paths = input_paths(base)
         if path := unchecked_input(comparison, base):
             paths.add(path)
-        yield Gap(
+        yield UncheckedPart(
             path=cluster.anchor.path,
             line=head.anchor.line if head else 0,
             cause=_printable(comparison, cause),
@@ -148,7 +148,7 @@ def _pipeline_assignment(assessment: Assessment) -> Reason:
 
 
 def new_caveat_notices(comparison: Comparison) -> Iterator[Notice]:
-    """Yield a redacted notice for each caveat that costs a met requirement, but is no gap."""
+    """Yield a redacted notice for each caveat that costs a met requirement, and fails no check."""
     names = display_names(comparison.head.clusters)
     for head in comparison.head.clusters:
         base = comparison.base_of(head)

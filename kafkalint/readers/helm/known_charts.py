@@ -6,7 +6,7 @@ Source for cp-helm-charts: charts/cp-kafka/templates/statefulset.yaml.
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from kafkalint.core.obstacles import Obstacle
+from kafkalint.core.obstacles import RenderObstacle
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.interpreters.key_tables import key_table
@@ -58,7 +58,9 @@ def cluster(values: ChartValues) -> Cluster | None:
     path = values.place.path
     chart = values.chart
     if not chart.is_covered:
-        templates = UnreadInput(values.unseen, values.advice or Obstacle().offer(), frozenset())
+        templates = UnreadInput(
+            values.unseen, values.advice or RenderObstacle().offer(), frozenset()
+        )
         nodes = tuple(replace(node, unread=(*node.unread, templates)) for node in nodes)
     is_bitnami = chart.name == charts.BITNAMI
     has_roles = is_bitnami and chart.oldest >= _ROLES_SINCE

@@ -1,11 +1,11 @@
-"""The obstacles of Helm releases, from which `Obstacle.offer` chooses the next step."""
+"""The obstacles of Helm releases, from which `RenderObstacle.offer` chooses the next step."""
 
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cache
 
 from kafkalint.core.limits import BudgetExceeded
-from kafkalint.core.obstacles import Obstacle
+from kafkalint.core.obstacles import RenderObstacle
 from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.render_commands import HelmPrerequisites
@@ -27,7 +27,7 @@ def for_remote_release(release: Release) -> Reason:
     """Return the next step for a release of a chart that is not in the repository."""
     command = _tool_command(release, HelmPrerequisites())
     uses_strimzi = "strimzi" in release.chart.name
-    obstacle = Obstacle(
+    obstacle = RenderObstacle(
         tool_command=command, uses_strimzi=uses_strimzi, namespace=release.namespace
     )
     return obstacle.offer()
@@ -36,12 +36,12 @@ def for_remote_release(release: Release) -> Reason:
 def for_values(chart: ChartReference, path: str, *, is_values_file: bool) -> Reason:
     """Return the next step for the values in `path`, which may be the file of another tool."""
     command = chart.template_command([path]) if is_values_file else ""
-    return Obstacle(tool_command=command).offer()
+    return RenderObstacle(tool_command=command).offer()
 
 
 def for_helmfile(helmfile: Helmfile, environment: str, uses_strimzi: bool = False) -> Reason:
     """Return the next step for a helmfile that could not be rendered; "" stands for production."""
-    obstacle = Obstacle(
+    obstacle = RenderObstacle(
         missing_file=helmfile.outline.missing,
         tool_command=helmfile.command(environment),
         uses_strimzi=uses_strimzi,
@@ -91,7 +91,7 @@ class LocalOffers:
         if release.missing_file and release.helmfile_command:
             return self._for_unavailable_file(release.missing_file)
         if broken:
-            return Obstacle(broken_file=min(broken)).offer()
+            return RenderObstacle(broken_file=min(broken)).offer()
         if not rendered.lacking_values or release.has_variables:
             return replace(obstacle, tool_command=_tool_command(release, needs)).offer()
         if release.is_conventional:
@@ -117,16 +117,18 @@ class LocalOffers:
 
     def for_unknown_values(self, directory: str) -> Reason:
         """Return the next step for a chart whose deployed values are not in the files."""
-        return Obstacle(uses_strimzi=self.uses_strimzi(directory)).offer()
+        return RenderObstacle(uses_strimzi=self.uses_strimzi(directory)).offer()
 
     def for_chart(self, directory: str) -> Reason:
         """Return the next step for a chart that only Helm can render, with its default values."""
         chart = ChartReference(directory=directory)
-        return Obstacle(tool_command=chart.template_command(needs=self._needs(directory))).offer()
+        return RenderObstacle(
+            tool_command=chart.template_command(needs=self._needs(directory))
+        ).offer()
 
-    def _base_obstacle(self, release: Release) -> Obstacle:
+    def _base_obstacle(self, release: Release) -> RenderObstacle:
         directory = release.chart.directory or ""
-        return Obstacle(
+        return RenderObstacle(
             local_chart=directory or ".",
             uses_strimzi=self.uses_strimzi(directory),
             namespace=release.namespace,
@@ -134,8 +136,8 @@ class LocalOffers:
 
     def _for_unavailable_file(self, path: str) -> Reason:
         if releases.exists(path, self._files):
-            return Obstacle(broken_file=path).offer()
-        return Obstacle(missing_file=path).offer()
+            return RenderObstacle(broken_file=path).offer()
+        return RenderObstacle(missing_file=path).offer()
 
     def _completed_values(self, release: Release, rendered: RenderedChart) -> tuple[str, ...]:
         """Return the values files of a release and one more with which it renders, or none."""

@@ -7,7 +7,7 @@ settings are unknown. The templates may transform a value, so none is reported a
 from collections.abc import Iterator
 from functools import cache
 
-from kafkalint.core.obstacles import Obstacle
+from kafkalint.core.obstacles import RenderObstacle
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import settings as kafka_settings
@@ -63,7 +63,7 @@ def nodes(values: ChartValues) -> Iterator[Node]:
     count = next((key for key in _COUNTS if not values.field(key).is_absent), _COUNTS[0])
     image = values.image("image.repository", "image.tag")
     keeps_data = not values.field("persistence.enabled").is_absent
-    templates = UnreadInput(_ELSEWHERE, values.advice or Obstacle().offer())
+    templates = UnreadInput(_ELSEWHERE, values.advice or RenderObstacle().offer())
     yield node_parts.node(
         "kafka",
         values.anchor(count),

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
-from kafkalint.core.obstacles import Obstacle
+from kafkalint.core.obstacles import RenderObstacle
 from kafkalint.knowledge.broker_markers import has_strimzi_cluster
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader
 from kafkalint.readers.kustomize.resources import Build
@@ -24,7 +24,7 @@ _UNSUPPORTED_FEATURES = (
 
 def of_build(
     entry_point: Kustomization, build: Build, texts: Sequence[Text], loader: Loader
-) -> Obstacle:
+) -> RenderObstacle:
     """Return the obstacle of a build, given the texts of its inputs."""
     layers = list(loader.closure(entry_point))
     missing_file = next(_missing_paths(layers, loader), "")
@@ -38,7 +38,7 @@ def of_build(
     command = ""
     if entry_point.source is None:
         command = render_commands.kustomize_command(entry_point.directory, _flags(layers, build))
-    return Obstacle(
+    return RenderObstacle(
         missing_file=missing_file,
         broken_file=broken_file or next(broken_files, ""),
         tool_command=command,

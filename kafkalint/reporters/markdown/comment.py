@@ -1,4 +1,4 @@
-"""The parts of a pull request comment: effects, gaps and acceptance."""
+"""The parts of a pull request comment: effects, unchecked parts and acceptance."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -35,17 +35,18 @@ class _Statement:
     outcomes: tuple[str, ...] = ()
 
 
-def gaps(report: Report) -> Iterator[str]:
+def unchecked_parts(report: Report) -> Iterator[str]:
     """Yield the cause and the fix of everything that makes a comparison incomplete."""
     items = []
-    for gap in (gap for gap in report.gaps if not gap.is_accepted):
-        if gap.fix:
-            items.append(
-                f"- {escaped_notice(str(gap.cause))}.<br>Fix: {escaped_prose(str(gap.fix))}."
-            )
+    for part in report.unchecked_parts:
+        if part.is_accepted:
+            continue
+        if part.fix:
+            cause = escaped_notice(str(part.cause))
+            items.append(f"- {cause}.<br>Fix: {escaped_prose(str(part.fix))}.")
         else:  # the message of a reader includes its advice
-            parts = (notice_location(gap.notice), str(gap.cause))
-            items.append(f"- {escaped_notice(': '.join(filter(None, parts)))}")
+            texts = (notice_location(part.notice), str(part.cause))
+            items.append(f"- {escaped_notice(': '.join(filter(None, texts)))}")
     if report.incomplete and not (items or report.all_clusters):
         items.append("- No file describes a Kafka cluster.<br>Fix: correct the checked paths.")
     if items:
@@ -172,7 +173,7 @@ def _has_harmful_finding(report: Report, cluster: Cluster) -> bool:
 
 
 def _without_effects(report: Report, cluster: Cluster) -> str:
-    if any(gap.cluster and gap.cluster.id == cluster.id for gap in report.gaps):
+    if any(part.cluster and part.cluster.id == cluster.id for part in report.unchecked_parts):
         return "unknown, because the check is incomplete"
     if any(notice.is_about_edit and notice.path == cluster.path for notice in report.notices):
         return "unknown, because it was not fully compared"

@@ -47,7 +47,7 @@ def has_new_findings(base: Report, head: Report, changes: dict[str, str] | None 
 
 
 def coverage_notices(base: Report, head: Report) -> str:
-    return "".join(str(gap.text) for gap in lost_coverage(Comparison(base, head, "main", {})))
+    return "".join(str(part.text) for part in lost_coverage(Comparison(base, head, "main", {})))
 
 
 def test_findings_follow_renamed_files() -> None:

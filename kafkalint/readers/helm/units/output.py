@@ -6,12 +6,12 @@ from dataclasses import dataclass, field, replace
 
 from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice
-from kafkalint.core.obstacles import Obstacle
+from kafkalint.core.obstacles import RenderObstacle
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.inputs import Caveat, Override, UnreadInput, open_word_caveat
+from kafkalint.model.inputs import Caveat, PassedValues, UnreadInput, open_word_caveat
 from kafkalint.readers import helm
 from kafkalint.readers.helm import installations, known_charts
 from kafkalint.readers.helm.chart_values import ChartValues
@@ -46,7 +46,7 @@ class Output(Rendering):
         unread: The unavailable values or incompletely rendered template of a unit.
         unread_templates: The same by template, for one whose literal parts are read by themselves.
         caveats: The open keys of the release of each unit.
-        overrides: The further values that the repository may pass to each unit.
+        passed_values: The further values that the repository may pass to each unit.
         texts: The rendered templates of each unit.
         digests: The `Source.manifests_digest` of each unit that has one.
         is_declared: Whether a declaration gives the exact inputs.
@@ -67,7 +67,7 @@ class Output(Rendering):
     unread: dict[Unit, UnreadInput] = field(default_factory=dict)
     unread_templates: dict[str, UnreadInput] = field(default_factory=dict)
     caveats: dict[Unit, tuple[Caveat, ...]] = field(default_factory=dict)
-    overrides: dict[Unit, tuple[Override, ...]] = field(default_factory=dict)
+    passed_values: dict[Unit, tuple[PassedValues, ...]] = field(default_factory=dict)
     namespaces: dict[Unit, str] = field(default_factory=dict)
     texts: dict[Unit, tuple[Text, ...]] = field(default_factory=dict)
     digests: dict[Unit, str] = field(default_factory=dict)
@@ -124,8 +124,8 @@ class Output(Rendering):
         if unit := cluster.unit:
             cluster = cluster.with_caveats(self.caveats.get(unit, ()))
             cluster = self._with_manifests(cluster, unit)
-            if overrides := self.overrides.get(unit):
-                cluster = replace(cluster, gaps=replace(cluster.gaps, overrides=overrides))
+            if passed := self.passed_values.get(unit):
+                cluster = replace(cluster, gaps=replace(cluster.gaps, passed_values=passed))
         for installer in self._installers_of_values(cluster):
             cluster = cluster.with_caveats(installer.caveats)
             if installer.open_word and not self.is_declared:
@@ -165,7 +165,7 @@ class Output(Rendering):
             if installer.adds_to(unit.files):
                 reason = unevaluated_reason(installer.path)
                 return UnreadInput(
-                    reason, Obstacle().offer(), default_files=frozenset(cluster.files)
+                    reason, RenderObstacle().offer(), default_files=frozenset(cluster.files)
                 )
         return None
 

@@ -13,7 +13,7 @@ from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.known_dependencies import KnownCharts
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.offers import LocalOffers
-from kafkalint.readers.helm.overrides import Overrides
+from kafkalint.readers.helm.passed_values import PassedValuesSearch
 from kafkalint.readers.helm.releases import Release
 from kafkalint.readers.helm.units.evaluation import Evaluator, Result
 from kafkalint.readers.helm.units.output import RESOURCE_READERS, Output
@@ -59,7 +59,7 @@ class Recorder:
         self._output = output
         self._notices = output.reading.notices
         self._report = output.reading.cut_short
-        self._overrides = Overrides(selection, files, index, known, output.installers)
+        self._search = PassedValuesSearch(selection, files, index, known, output.installers)
         self.installed_templates: set[str] = set()
 
     def add(self, result: Result) -> None:
@@ -85,7 +85,7 @@ class Recorder:
             self._output.digests[release.unit] = result.manifests_digest()
         self._output.caveats[release.unit] = release.caveats + self._caveats(release)
         if not unknown and result.has_brokers:
-            self._record_overrides(result)
+            self._record_passed_values(result)
         self._output.namespaces[release.unit] = release.namespace
         self._output.texts[release.unit] = tuple(chart.texts.values())
         self._output.charts.append(chart)
@@ -98,17 +98,17 @@ class Recorder:
         self._add_manifests(result)
 
     def _with_literals(self, result: Result) -> Result:
-        release = self._overrides.with_literals(result.release)
+        release = self._search.with_literals(result.release)
         return result if release is result.release else self._evaluator.evaluate(release)
 
-    def _record_overrides(self, result: Result) -> None:
+    def _record_passed_values(self, result: Result) -> None:
         def render(release: Release) -> object:
             other = result if release is result.release else self._evaluator.evaluate(release)
             contents = (text.code for text in other.rendered.texts.values())
             return other.manifests_digest(), list(filter(_MONITOR.search, contents))
 
-        found = self._overrides.of(result.release, self._output.values_files, render)
-        self._output.overrides[result.release.unit] = tuple(found)
+        found = self._search.of(result.release, self._output.values_files, render)
+        self._output.passed_values[result.release.unit] = tuple(found)
 
     def _advice(self, result: Result) -> Reason:
         """Return the next step for a release with all its values, unless it is fully evaluated."""

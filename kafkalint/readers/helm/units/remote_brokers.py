@@ -3,7 +3,7 @@
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 
-from kafkalint.core.obstacles import Obstacle
+from kafkalint.core.obstacles import RenderObstacle
 from kafkalint.readers import helm
 from kafkalint.readers.helm import (
     deployed_charts,
@@ -61,7 +61,7 @@ def report(
             output.reading.notices.extend(embedded_brokers.notices(release.values, advice))
     for text in texts:
         if text.path not in used and _may_be_remote_values(text.path, known, top_helmfiles, output):
-            notices = embedded_brokers.notices(yaml.mapping(text), Obstacle().offer())
+            notices = embedded_brokers.notices(yaml.mapping(text), RenderObstacle().offer())
             output.remote_brokers.extend(notices)
 
 

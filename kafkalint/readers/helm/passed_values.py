@@ -13,7 +13,7 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.interpreters.commands.index import call_index
 from kafkalint.model.container import flatten
 from kafkalint.model.fingerprint import digest
-from kafkalint.model.inputs import Caveat, Override, contradiction_caveat, open_word_caveat
+from kafkalint.model.inputs import Caveat, PassedValues, contradiction_caveat, open_word_caveat
 from kafkalint.readers import helm
 from kafkalint.readers.helm import chart_values, installer_search, releases
 from kafkalint.readers.helm.dependencies import ChartIndex
@@ -38,8 +38,8 @@ type Render = Callable[[Release], object]
 """Returns what a release deploys for Kafka, for comparison with another."""
 
 
-class Overrides:
-    """The search for the overrides of releases that no object defines.
+class PassedValuesSearch:
+    """The search for the values that may be passed to releases that no object defines.
 
     Args:
         selection: The paths and values that the user chose.
@@ -65,8 +65,8 @@ class Overrides:
         self._other_installers = cache(self._unselected_installers)
         self._distant = DistantValues(files, selection.excluded, index, known)
 
-    def of(self, release: Release, used_files: Set[str], render: Render) -> Iterator[Override]:
-        """Yield the overrides that change what a release deploys. Raises BudgetExceeded.
+    def of(self, release: Release, used_files: Set[str], render: Render) -> Iterator[PassedValues]:
+        """Yield the passed values that change what a release deploys. Raises BudgetExceeded.
 
         `used_files` are the values files that are evaluated with some release.
         """
@@ -82,29 +82,29 @@ class Overrides:
         for number, readings in enumerate(sources):
             for candidate in readings:
                 if candidate.values is None or number >= _MAX_TRIALS:
-                    yield _override(release, candidate, None)
+                    yield _passed_values(release, candidate, None)
                     return
                 text = json.dumps(_data(candidate.values, defaults))
                 layer = Layer("", releases.parse_values(Text("", text)))
                 output = render(replace(release, layers=(*release.layers, layer)))
                 if output not in outputs:
                     outputs.append(output)
-                    override = _override(release, candidate, text, digest(repr(output)))
+                    passed = _passed_values(release, candidate, text, digest(repr(output)))
                     if self._selection.values and _is_literal(candidate.values):
-                        override = override._replace(caveat=contradiction_caveat(candidate.origin))
-                    yield override
+                        passed = passed._replace(caveat=contradiction_caveat(candidate.origin))
+                    yield passed
                 if output != outputs[0]:
                     break
         yield from self._of_open_words(release, installers)
 
     def _of_open_words(
         self, release: Release, installers: Sequence[Installer]
-    ) -> Iterator[Override]:
+    ) -> Iterator[PassedValues]:
         directory = release.chart.directory or ""
         origin = next((item.open_word for item in installers if item.open_word), None)
         if origin and not self._selection.values and not self._files.declared.paths:
             caveat = open_word_caveat(origin)
-            yield Override(caveat, directory or ".", release.unit.values, None, is_open=True)
+            yield PassedValues(caveat, directory or ".", release.unit.values, None, is_open=True)
 
     def with_literals(self, release: Release) -> Release:
         """Return a release with the literal values that every command which installs it passes."""
@@ -191,9 +191,9 @@ def _may_install(content: str) -> bool:
     return helm.has_installer_keywords(content.encode())
 
 
-def _override(
+def _passed_values(
     release: Release, candidate: Candidate, values: str | None, output_digest: str = ""
-) -> Override:
+) -> PassedValues:
     chart = release.chart.directory or "."
     origin = candidate.origin
     is_whole_file = not candidate.is_certain and not candidate.section
@@ -209,7 +209,7 @@ def _override(
     caveat = Caveat(name, origin, cause=cause, advice=advice, digest=output_digest)
     literals = replace(release, layers=tuple(layer for layer in release.layers if not layer.name))
     own = _data(literals.values, None)
-    return Override(
+    return PassedValues(
         caveat,
         chart,
         release.unit.values,
