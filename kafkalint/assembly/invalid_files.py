@@ -80,7 +80,7 @@ def affected_clusters(file: InvalidFile, clusters: Sequence[Cluster]) -> list[Cl
 
 def with_invalid_file(cluster: Cluster, file: InvalidFile) -> Cluster:
     """Return a cluster in which everything that a file may declare is unknown."""
-    caveat = Caveat(basename(file.path), file.origin, is_invalid_file=True)
+    caveat = Caveat(basename(file.path), file.origin, kind="invalid-file")
     if _has_only_monitoring(file, cluster):
         return cluster.with_caveats([replace(caveat, requirements=("monitoring",))])
     if _kinds(file) == {"KafkaTopic"}:  # No topic repairs what the other files break.

@@ -4,10 +4,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.audit.options import Options
-from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, joined, phrase
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
-from kafkalint.core.visible import visible
 from kafkalint.engine import environments, readiness, violations
 from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
 from kafkalint.engine.findings import AUTO, FOR_PRODUCTION, Environment
@@ -75,8 +73,6 @@ def is_production(cluster: Cluster, options: Options) -> bool:
     return choice.by_cluster[cluster].is_production
 
 
-def withdrawal_notice(cluster: Cluster, caveat: Caveat) -> Notice:
-    """Return the notice for a caveat that withdraws a high or critical finding."""
-    reason = phrase("command.withdraws-finding", cause=caveat.reason)
-    message = joined("; ", (reason, caveat.advice or phrase("advice.declare-variables")))
-    return Notice("unreadable", cluster.anchor.path, 0, message, is_partial=True).sanitized(visible)
+def withdrawing(caveat: Caveat, cluster: Cluster) -> Caveat:
+    """Return a caveat as one that withdraws a high or critical finding of a production cluster."""
+    return replace(caveat, kind="withdrawing", audited_file=cluster.anchor.path)

@@ -1,6 +1,7 @@
 """The caveats for values that may be passed to a local chart, and that would change its answers."""
 
 import posixpath
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache, partial
 
@@ -9,18 +10,15 @@ from kafkalint.audit.answers import (
     answers_of,
     is_production,
     narrowed_caveat,
-    withdrawal_notice,
+    withdrawing,
 )
 from kafkalint.audit.linking import Linked, link
 from kafkalint.audit.options import Inputs, Options
 from kafkalint.audit.reading import read
 from kafkalint.audit.units import AuditUnit
 from kafkalint.core import crashes, log
-from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import joined
-from kafkalint.core.visible import visible
 from kafkalint.model import Cluster
-from kafkalint.model.inputs import Caveat, PassedValues
+from kafkalint.model.inputs import Caveat, PassedValues, notices_of
 from kafkalint.workspace.tracked_files import TrackedFiles
 
 _VALUES_FILE = "possible-values.yaml"
@@ -36,39 +34,34 @@ def with_passed_values(linked: Linked, options: Options) -> Linked:
     notices = list(linked.notices)
     tracked = TrackedFiles()
     for cluster in linked.clusters:
-        candidates = cluster.gaps.passed_values
-        if not candidates:
+        if not cluster.gaps.passed_values:
             clusters.append(cluster)
             continue
-        caveats = [passed.caveat for passed in candidates if passed.is_open]
-        candidates = tuple(passed for passed in candidates if not passed.is_open)
+        caveats = [passed.caveat for passed in cluster.gaps.passed_values if passed.is_open]
         with crashes.contained(notices, "checking it with other values", cluster.anchor.path):
-            answers = cache(partial(_answers, cluster, options=options, tracked=tracked))
-            for passed in candidates:
-                own = answers(candidates[0]._replace(values=candidates[0].own_values))
-                caveat = _caveat(passed, own, answers(passed))
-                if caveat is None:
-                    continue
-                caveats.append(caveat)
-                if passed.is_deployed:
-                    notices.append(_notice(caveat, passed))
-                elif (
-                    own
-                    and own.serious_problems & caveat.problems
-                    and is_production(cluster, options)
-                ):
-                    notices.append(withdrawal_notice(cluster, caveat))
+            caveats += _tried_caveats(cluster, options, tracked)
+        notices += notices_of(caveats)
         resolved = replace(cluster, gaps=replace(cluster.gaps, passed_values=()))
         clusters.append(resolved.with_caveats(caveats))
     return linked._replace(clusters=tuple(clusters), notices=tuple(dict.fromkeys(notices)))
 
 
-def _notice(caveat: Caveat, passed: PassedValues) -> Notice:
-    chart_file = posixpath.normpath(posixpath.join(passed.chart, "Chart.yaml"))
-    path = passed.files[-1] if passed.files else chart_file
-    message = joined("; ", (caveat.reason, caveat.advice))
-    notice = Notice("unreadable", path, 0, message, is_partial=True)
-    return notice.sanitized(visible)
+def _tried_caveats(cluster: Cluster, options: Options, tracked: TrackedFiles) -> Iterator[Caveat]:
+    candidates = [passed for passed in cluster.gaps.passed_values if not passed.is_open]
+    answers = cache(partial(_answers, cluster, options=options, tracked=tracked))
+    for passed in candidates:
+        own = answers(candidates[0]._replace(values=candidates[0].own_values))
+        caveat = _caveat(passed, own, answers(passed))
+        if caveat is None:
+            continue
+        if passed.is_deployed:
+            chart_file = posixpath.normpath(posixpath.join(passed.chart, "Chart.yaml"))
+            path = passed.files[-1] if passed.files else chart_file
+            yield replace(caveat, kind="deployed", audited_file=path)
+        elif own and own.serious_problems & caveat.problems and is_production(cluster, options):
+            yield withdrawing(caveat, cluster)
+        else:
+            yield caveat
 
 
 def _caveat(passed: PassedValues, own: Answers | None, other: Answers | None) -> Caveat | None:

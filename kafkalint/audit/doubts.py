@@ -14,7 +14,7 @@ from kafkalint.audit.answers import (
     answers_of,
     is_production,
     narrowed_caveat,
-    withdrawal_notice,
+    withdrawing,
 )
 from kafkalint.audit.linking import Linked, link
 from kafkalint.audit.options import Options
@@ -24,7 +24,7 @@ from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.model import Cluster
-from kafkalint.model.inputs import Caveat, contradiction_caveat, open_word_caveat
+from kafkalint.model.inputs import Caveat, contradiction_caveat, notices_of, open_word_caveat
 from kafkalint.workspace.doubts import Doubt, DoubtKind
 
 _MAX_TRIALS = 8
@@ -88,7 +88,8 @@ def _withdrawals(cluster: Cluster, doubts: Sequence[Doubt], trial: _Trial) -> li
         return []
     count = bisect_left(range(len(named)), True, 1, key=withdraws)
     caveat = _named_caveat(named[count - 1 : count])
-    return [withdrawal_notice(cluster, caveat)]
+    # The cluster does not get it, because the values that the doubt names are unknown already.
+    return list(notices_of([withdrawing(caveat, cluster)]))
 
 
 def _caveats(doubts: Sequence[Doubt], trial: _Trial) -> Iterator[Caveat]:

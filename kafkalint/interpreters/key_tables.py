@@ -86,7 +86,7 @@ class KeyTable:
             elif self.parents.find(path):
                 yield from self._caveats_below(entry.value, f"{name}.")
             elif not self.ignores_unlisted and has_effect(entry.value):
-                yield Caveat(name, entry.origin, blocks_pull_request=False)
+                yield Caveat(name, entry.origin, kind="minor")
 
     def _listed_path(self, name: str) -> str:
         for parent in self.repeated_below:

@@ -229,7 +229,9 @@ def test_next_commands_select_a_cluster(
 
 class TestPullRequest:
     @pytest.mark.parametrize("is_moved", [False, True])
-    def test_demotion_is_unchecked_and_no_removal(self, cli: Cli, tree: Tree, is_moved: bool) -> None:
+    def test_demotion_is_unchecked_and_no_removal(
+        self, cli: Cli, tree: Tree, is_moved: bool
+    ) -> None:
         tree({"kafka/main.tf": MSK} | brokers("prod"))
         commit()
         if is_moved:

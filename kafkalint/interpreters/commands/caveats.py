@@ -19,7 +19,7 @@ from kafkalint.model.facts.nodes import controllers, process_count
 from kafkalint.model.facts.quorum import has_static_voters
 from kafkalint.model.facts.storage.data_directories import all_directories, path_on_machine
 from kafkalint.model.facts.topics import common_broker_value, replication_factor, topics_by_name
-from kafkalint.model.inputs import Caveat
+from kafkalint.model.inputs import Caveat, CaveatKind
 from kafkalint.syntax.placeholders import may_stand_for
 
 _OPERATOR_KINDS = ("kafka", "kafkanodepool", "kafkacluster", "kraftcontroller", "kafkatopic")
@@ -44,19 +44,20 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
     is_split = _may_split_quorum(effects, cluster)
 
     for effect, is_own in effects.items():
+        kind: CaveatKind = "unevaluated" if is_own else "minor"
         broken = {*effect.breaks, *_broken_durability(effect, cluster)}
         if is_open and effect.public_operations:
             broken.add("acls")
         if (is_split and effect.starts_quorum) or _may_leave_static_quorum(effect, cluster):
             name = f"{effect.program} format --standalone"
-            yield Caveat(name, effect.origin, ("quorum",), blocks_pull_request=is_own)
+            yield Caveat(name, effect.origin, ("quorum",), kind)
         if is_own and effect.memory_path and _may_hold_logs(effect, cluster):
             broken.add("storage")
         if edits(effect, cluster):
             broken.update(_broken_by_edit(effect))
         if broken:
             requirements = tuple(name for name in REQUIREMENT_IDS if name in broken)
-            yield Caveat(effect.program, effect.origin, requirements, blocks_pull_request=is_own)
+            yield Caveat(effect.program, effect.origin, requirements, kind)
 
 
 def started_file(start: CommandEffect, files: Iterable[str]) -> str:
@@ -92,7 +93,7 @@ def override_caveats(starts: Mapping[CommandEffect, str], cluster: Cluster) -> I
             file = node.anchor.path.removesuffix(".j2")
             if key not in node.settings and (file, key) not in supplied:
                 name = f"{SERVER} --override"
-                yield Caveat(name, start.origin, ("quorum",), blocks_pull_request=False)
+                yield Caveat(name, start.origin, ("quorum",), kind="minor")
                 break
 
 

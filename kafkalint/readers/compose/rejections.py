@@ -7,8 +7,7 @@ but a caveat for every requirement. Only certain errors count.
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import Reason, joined, phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.model import Cluster, Container
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.compose.project import Project
@@ -27,17 +26,17 @@ class Rejection(NamedTuple):
     is_undefined: bool = False
 
     @property
-    def notice(self) -> Notice:
-        """The notice that makes the audit incomplete."""
-        message = joined("; ", (phrase("compose.rejected", problem=self.problem), self._advice))
-        return Notice("unreadable", self.node.path, self.node.span.line, message)
-
-    @property
     def caveat(self) -> Caveat:
-        """The caveat that makes the met requirements unknown."""
+        """The caveat that makes the met requirements unknown, and the audit incomplete."""
         origin = self.node.origin
-        cause = phrase("compose.rejected-at", path=origin.path, line=origin.line)
-        return Caveat("Compose", origin, cause=cause, advice=self._advice)
+        return Caveat(
+            "Compose",
+            origin,
+            kind="rejected",
+            cause=phrase("compose.rejected-at", path=origin.path, line=origin.line),
+            advice=self._advice,
+            error=phrase("compose.rejected", problem=self.problem),
+        )
 
     @property
     def _advice(self) -> Reason:

@@ -53,7 +53,7 @@ def cluster_caveats(kafka: DescribedKafka, index: StrimziIndex) -> Iterator[Cave
 
     config_map = kafka.metrics_reference.get("name")
     if config_map.word and not index.config_maps(kafka.resource, config_map.word):
-        yield Caveat("metrics ConfigMap", config_map.place, ("monitoring",), is_reference=True)
+        yield Caveat("metrics ConfigMap", config_map.place, ("monitoring",), kind="reference")
 
     yield from _doubtful_hosts(kafka)
     for pool in kafka.pools:
@@ -118,7 +118,7 @@ def member_caveats(member: KubernetesObject) -> Iterator[Caveat]:
     """
     requirements = _REQUIREMENTS_BY_KIND[member.kind]
     for caveat in _open_fields(member):
-        yield replace(caveat, requirements=requirements, blocks_pull_request=False)
+        yield replace(caveat, requirements=requirements, kind="minor")
 
 
 def _open_fields(resource: KubernetesObject) -> Iterator[Caveat]:

@@ -145,9 +145,7 @@ def with_caveats(cluster: Cluster, ignored: Iterable[Ignored]) -> Cluster:
     for name in unassigned:
         doubted = tuple(sorted(violated_by(name, default_replicas).intersection(outputs.cited)))
         if doubted and name.origin.path in outputs.files:
-            caveats.append(
-                Caveat(name.origin.logical, name.origin, doubted, blocks_pull_request=False)
-            )
+            caveats.append(Caveat(name.origin.logical, name.origin, doubted, kind="minor"))
     return replace(cluster, gaps=replace(cluster.gaps, caveats=tuple(caveats)))
 
 

@@ -158,7 +158,7 @@ def revision_caveats(
     if not all(enabled.is_false for enabled in other_methods):  # IAM ignores Kafka's ACLs.
         requirements += ("acls",)
     origin = next(iter(revision.origins), cluster.anchor)
-    yield Caveat("revision", origin, requirements, blocks_pull_request=False)
+    yield Caveat("revision", origin, requirements, kind="minor")
 
 
 def _is_latest(revision: Value[object], configuration: Resource) -> bool:
