@@ -25,6 +25,7 @@ from kafkalint.advice.credential_files import (
 )
 from kafkalint.advice.listener_migration import MECHANISM, ListenerMigration, moves
 from kafkalint.core import shell_words
+from kafkalint.core.hosts import is_address
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Container, Listener, Node, platform_of
@@ -646,8 +647,7 @@ def _host(listener: Listener) -> str:
 
 
 def _alternative_name(host: str) -> str:
-    is_ip_address = re.fullmatch(r"[0-9.]+|.*:.*", host)
-    return f"IP:{host}" if is_ip_address else f"DNS:{host}"
+    return f"IP:{host}" if is_address(host) else f"DNS:{host}"
 
 
 def _with_new_port(voter: str, new_ports: Mapping[str, int]) -> str:

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Mapping
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.hosts import intended_name, is_loopback
+from kafkalint.core.hosts import intended_name, is_address, is_loopback
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
@@ -50,7 +50,6 @@ from kafkalint.syntax.scalar import whole_number
 
 _CLIENT_PORT_KEYS = frozenset({"clientPort", "secureClientPort", "dynamicConfigFile"})
 _PLAIN_NAME = regex(r"[a-z][a-z0-9_-]*")
-_IP_ADDRESS = regex(r"(?:\d+\.\d+\.\d+\.\d+|\[[0-9A-Fa-f:]+\]):")
 _ALL_ADDRESSES = ("0.0.0.0", "::")
 _NEXT_SERVER = regex(r"server\.\d+=|,")
 
@@ -206,7 +205,7 @@ def _has_foreign_address(server: str, node: Node) -> bool:
     binds_all_addresses = zookeeper_setting(node, "quorumListenOnAllIPs", "false").or_else("true")
     if container is None or node.pod is not None or _is_true(binds_all_addresses):
         return False
-    if not _IP_ADDRESS.match(server):
+    if not is_address(host):
         resolvable_names = container.resolves if _PLAIN_NAME.fullmatch(host) else None
         is_unresolvable = resolvable_names is not None and host not in (
             *resolvable_names,

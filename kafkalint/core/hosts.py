@@ -1,13 +1,13 @@
 """Names and addresses of machines."""
 
 from collections.abc import Iterable
-from ipaddress import ip_address
+from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
 
-_LOOPBACK = frozenset({"localhost", "localhost.localdomain", "::1", "[::1]"})
+_LOOPBACK = frozenset({"localhost", "localhost.localdomain"})
 _LOCALHOST = frozenset({"localhost", "127.0.0.1", "::1"})
 DOCKER_HOST = frozenset(
     {
@@ -25,16 +25,20 @@ _LOCAL_HOSTS = frozenset({"", *DOCKER_HOST, _DOCKER_MACHINE, _DOCKER_BRIDGE_GATE
 _LOCAL_DOMAINS = (".localhost", ".docker.internal", ".containers.internal")
 _PRIVATE = frozenset("corp home internal intranet lan local localdomain private svc test".split())
 """Domain suffixes that cannot be registered, so that no public authority signs for them."""
-_PRIVATE_ADDRESS = regex(r"(?:10|127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+\Z")
-_IPV6_ADDRESS = regex(r"(?i)\[?[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*\]?")
-_PRIVATE_IPV6 = ("fc", "fd", "fe80:")  # unique local (RFC 4193) and link-local addresses
+_PRIVATE_NETWORKS = tuple(
+    map(ip_network, ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7", "fe80::/10"))
+)
+"""The ranges of RFC 1918, and the unique local and link-local addresses of IPv6."""
+IPV6_HOST = r"\[[0-9A-Fa-f]*+:[0-9A-Fa-f]*+:[\w:.%]*+\]"
+"""A pattern that finds an IPv6 address in a text, where it has brackets."""
+_SERVER = rf"(?:[a-z_]+://)?(?:[\w.-]+|{IPV6_HOST}):\d+"
 SERVERS = regex(
-    r"""(?ix)
+    rf"""(?ix)
       (?=[bk-]) (?:(?<![a-z]) | (?<=kafka))
       (?: bootstrap[_.-]?(?:servers?|ur[il]s?) | broker[_.-]?(?:s|list|connect|ur[il]s?)
         | kafka[_.-](?:servers?|hosts?|ur[il]s?|address(?:es)?|endpoints?) | -b )
       ["']? \s* (?:=>|[=:\s]) \s* (?:-\s+|\[\s*)? ["']?
-      (?P<servers> (?:[a-z_]+://)?[\w.-]+:\d+ (?:,\s*(?:[a-z_]+://)?[\w.-]+:\d+)* ) (?![\w/:.-])
+      (?P<servers> {_SERVER} (?:,\s*{_SERVER})* ) (?![\w/:.-])
     """
 )
 """Matches the first bootstrap address in a variable, command line or embedded configuration."""
@@ -53,10 +57,30 @@ def is_zone_label(key: str) -> bool:
     return name in ("zone", "zone-id", "availability-zone", "az")
 
 
+def parsed_ip(host: str) -> IPv4Address | IPv6Address | None:
+    """Return the IP address that a host is, or None for a name. IPv6 may have its brackets."""
+    if ":" in host:
+        host = host.strip("[]")
+    elif not host[:1].isdecimal():
+        return None  # Most hosts are names, and an exception is slow.
+    try:
+        return ip_address(host)
+    except ValueError:
+        return None
+
+
+def is_address(host: str) -> bool:
+    """Return whether a host is an IP address."""
+    return parsed_ip(host) is not None
+
+
 def is_loopback(host: str) -> bool:
     """Return whether a host is localhost, in 127.0.0.0/8, or ::1."""
     host = host.strip().lower()
-    return host in _LOOPBACK or host.startswith("127.")
+    if host in _LOOPBACK or host.startswith("127."):  # The rest may be a variable.
+        return True
+    address = parsed_ip(host)
+    return address is not None and address.is_loopback
 
 
 def is_same_host(first: str, second: str) -> bool:
@@ -70,25 +94,16 @@ def is_local(host: str) -> bool:
     host = host.lower()
     if is_loopback(host) or host in _LOCAL_HOSTS or host.endswith(_LOCAL_DOMAINS):
         return True
-    try:
-        address = ip_address(host.strip("[]"))
-    except ValueError:
-        return False
-    return address.is_link_local or address.is_unspecified
+    address = parsed_ip(host)
+    return address is not None and (address.is_link_local or address.is_unspecified)
 
 
 def is_private(host: str) -> bool:
     """Return whether a host name or address is valid only within a private network."""
     host = host.strip().lower()
-    if ":" in host:
-        return host.strip("[]").startswith(_PRIVATE_IPV6) or is_loopback(host)
-    is_own = host.rpartition(".")[2] in _PRIVATE or "." not in host
-    return is_own or _PRIVATE_ADDRESS.match(host) is not None
-
-
-def is_address(host: str) -> bool:
-    """Return whether a host is an IP address."""
-    return host.replace(".", "").isdecimal() or _IPV6_ADDRESS.fullmatch(host) is not None
+    if address := parsed_ip(host):
+        return address.is_loopback or any(address in network for network in _PRIVATE_NETWORKS)
+    return ":" not in host and ("." not in host or host.rpartition(".")[2] in _PRIVATE)
 
 
 def intended_name(host: str, names: Iterable[str]) -> str:

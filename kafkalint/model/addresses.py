@@ -4,6 +4,7 @@ from collections.abc import Iterator, Set
 from re import Match
 from typing import Final, NamedTuple
 
+from kafkalint.core.hosts import IPV6_HOST
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
@@ -12,9 +13,8 @@ from kafkalint.syntax.placeholders import partition, placeholder, split_list
 _SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
 _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 _BRACED = regex(r"\{[^{}]*\}")
-_IPV6 = r"\[[0-9A-Fa-f]*+:[0-9A-Fa-f]*+:[\w:.%]*+\]"
-_STARTS_WITH_IPV6 = regex(rf"\s*{_IPV6}")
-_ENDS_WITH_IPV6 = regex(rf"{_IPV6}\s*\Z")
+_STARTS_WITH_IPV6 = regex(rf"\s*{IPV6_HOST}")
+_ENDS_WITH_IPV6 = regex(rf"{IPV6_HOST}\s*\Z")
 
 VOTERS_KEY: Final = "controller.quorum.voters"
 BOOTSTRAP_SERVERS_KEY: Final = "controller.quorum.bootstrap.servers"

@@ -6,8 +6,8 @@ HostnameChecker: a wildcard stands for one label, and an IP address needs an ent
 
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
-from ipaddress import ip_address
 
+from kafkalint.core.hosts import parsed_ip
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known, unknown
@@ -116,10 +116,7 @@ def _covers(spec: Field, host: Value[str]) -> Value[bool]:
 
 
 def _address(text: str) -> str:
-    try:
-        return str(ip_address(text))
-    except ValueError:
-        return ""
+    return str(parsed_ip(text) or "")
 
 
 def may_match(name: str, host: str) -> bool:

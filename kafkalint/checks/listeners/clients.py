@@ -10,7 +10,7 @@ from re import Match
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.precedence import first_per_item
-from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
+from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_address, is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, known, unknown
@@ -299,7 +299,8 @@ def _cannot_resolve(client: RelatedService, host: str) -> bool:
     """Return whether no container in its networks has the name. One with dots may be in DNS."""
     container = client.container
     resolves = container.resolves if isinstance(container, Container) else None
-    return resolves is not None and "." not in host and host not in resolves
+    is_plain_name = "." not in host and not is_address(host)
+    return resolves is not None and is_plain_name and host not in resolves
 
 
 def _working_addresses(

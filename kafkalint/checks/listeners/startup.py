@@ -12,7 +12,6 @@ and validateValues (brokers): the name needs a protocol and has to be advertised
 brokers look for the listener that is called like the protocol, and speak that protocol to it.
 """
 
-import ipaddress
 from collections import Counter
 from itertools import chain
 from typing import Final
@@ -21,6 +20,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.peers import peer_mismatches
 from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.checks.listeners.repairs import written_text
+from kafkalint.core.hosts import parsed_ip
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
@@ -168,10 +168,10 @@ def _may_share_port(node: Node, on_same_port: list[Endpoint]) -> bool:
         return False
     ip_versions = set()
     for endpoint in on_same_port:
-        try:
-            ip_versions.add(ipaddress.ip_address(endpoint.host.strip("[]")).version)
-        except ValueError:
+        address = parsed_ip(endpoint.host)
+        if address is None:
             return placeholder(endpoint.host) is not None
+        ip_versions.add(address.version)
     return len(on_same_port) == 2 and ip_versions == {4, 6}
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.hosts import is_local, is_loopback
+from kafkalint.core.hosts import is_address, is_local, is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided, Value, absent, all_origins
@@ -53,7 +53,6 @@ _OLDEST_KRAFT_PROTOCOL = (3, 0)
 _WILDCARD_HOST = "0.0.0.0"
 _UNSPECIFIED_PORT = "0"
 
-_IP_ADDRESS = regex(r"^[\d.]+$|^\[")
 _BOOTSTRAP_SERVER = regex(r"^.*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$")
 _UNQUALIFIED_HOST = regex(r"(?i)(?=.*[a-z])[a-z0-9_-]+\Z")
 """A name without a domain, which only Docker's DNS server can resolve."""
@@ -299,7 +298,7 @@ def _is_dialled_remotely(node: Node, port: str) -> bool:
     if container is not None and has_own_network(container):
         return not container.is_network_joined and hosts.isdisjoint(container.other_hosts)
     # One name may resolve to loopback, but controllers on one machine cannot share a port.
-    return len(hosts) > 1 or any(map(_IP_ADDRESS.match, hosts))
+    return len(hosts) > 1 or any(map(is_address, hosts))
 
 
 @dataclass(frozen=True)
@@ -431,7 +430,7 @@ def _may_be_same_address(address: str, other: str) -> bool:
         return True
     if is_loopback(host) or is_loopback(other_host) or _WILDCARD_HOST in (host, other_host):
         return True  # A node may refer to itself in this way.
-    if bool(_IP_ADDRESS.match(host)) != bool(_IP_ADDRESS.match(other_host)):
+    if is_address(host) != is_address(other_host):
         return True  # The name may resolve to the IP address.
     return host.startswith(f"{other_host}.") or other_host.startswith(f"{host}.")
 

@@ -8,6 +8,7 @@ reads the same two keys and exists from 2.4 to 3.9; SimpleAclAuthorizer was remo
 
 from operator import ne
 
+from kafkalint.core.hosts import is_address
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_of, all_origins, any_of, derive, known, negate, unknown
@@ -59,7 +60,6 @@ _FULL_ACCESS = (
     ("cluster", ("cluster_action",)),
 )
 """Each entry is a resource type and the operations that together make other ACLs pointless."""
-_IPV4 = regex(r"(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$")
 _JAVA_IPV6 = regex(r"(?:[0-9a-f]{1,4}:){7}[0-9a-f]{1,4}(?:%\w+)?$")
 
 
@@ -324,7 +324,9 @@ def host_works(acl: Acl) -> Value[bool]:
 
 
 def _is_wildcard_or_ip_address(host: str) -> bool:
-    return host == "*" or bool(_IPV4.match(host) or _JAVA_IPV6.match(host))
+    if ":" in host:  # Kafka compares texts, and Java writes all eight groups.
+        return _JAVA_IPV6.match(host) is not None
+    return host == "*" or is_address(host)
 
 
 @fact

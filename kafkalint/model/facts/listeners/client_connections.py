@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from re import Match
 
-from kafkalint.core.hosts import DOCKER_HOST, SERVERS, is_loopback
+from kafkalint.core.hosts import DOCKER_HOST, IPV6_HOST, SERVERS, is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
 from kafkalint.model import Cluster, Container, Listener, Node, Port, RelatedService, platform_of
@@ -25,7 +25,8 @@ _NAMES_KAFKA = regex(r"(?i)kafka|broker|bootstrap")
 _NAMES_ANOTHER = regex(
     r"(?i)zoo|zk|registry|connect|rest|ksql|_ui|jmx|metric|listener|topic|group|proxy|exporter|url_"
 )
-_ADDRESS_LIST = regex(r"(?P<servers>[A-Za-z][\w.-]*:\d+(?:,\s*[A-Za-z][\w.-]*:\d+)*)")
+_ADDRESS = rf"(?:[A-Za-z][\w.-]*|{IPV6_HOST}):\d+"
+_ADDRESS_LIST = regex(rf"(?P<servers>{_ADDRESS}(?:,\s*{_ADDRESS})*)")
 """Matches a value that consists only of host:port addresses."""
 _FOR_OTHERS = regex(r"(?i)(?:\A|_)(?:external|public|advertised|outside|host|local)_")
 """Variables that a program shows to people or passes on."""

@@ -1,10 +1,10 @@
 """The ports of containers: what listens on them, and how they are published and advertised."""
 
-import ipaddress
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
+from ipaddress import ip_network
 
-from kafkalint.core.hosts import DOCKER_HOST, is_loopback
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback, parsed_ip
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
@@ -49,8 +49,7 @@ _KEYS = ("listeners", "rest.port")
 # A mounted configuration, script or agent may open any port.
 _CONFIG = regex(r"conf|/etc/|\.(?:ya?ml|properties|json|toml|sh|jar)\Z")
 
-_ADDRESS = regex(r"\d{1,3}(?:\.\d{1,3}){3}\Z")
-_DOCKER_ADDRESS = regex(r"172\.(?:1[6-9]|2\d|3[01])\.")
+_DOCKER_NETWORK = ip_network("172.16.0.0/12")
 """The addresses that Docker gives to containers by itself (and 192.168.0.0/16 when it runs out)."""
 
 
@@ -532,13 +531,8 @@ def is_published_host(host: str, container: Container) -> bool:
     """Return whether `host` refers to the Docker host, as localhost or a private address."""
     if is_loopback(host) or host.lower() in DOCKER_HOST:
         return True
-    if not host[:1].isdecimal() and ":" not in host:
-        return False
-    try:
-        address = ipaddress.ip_address(host)
-    except ValueError:
-        return False
-    return address.is_private and host not in container.names
+    address = parsed_ip(host)
+    return address is not None and address.is_private and host not in container.names
 
 
 def is_virtual_host(node: Node, host: str) -> bool:
@@ -556,9 +550,10 @@ def binds_foreign_address(node: Node, endpoint: Endpoint) -> bool:
         return is_virtual_host(node, host)
     if node.pod is not None or node.container.may_be_named(host):
         return False
-    if not _ADDRESS.match(host):
+    address = parsed_ip(host)
+    if address is None or address.version != 4:
         others = (other.container for other in node.cluster.nodes if other is not node)
         return any(host in map(str.lower, container.names) for container in others if container)
     ports = node.container.ports
     is_published = endpoint.port in {port.target.map(str).or_else("") for port in ports}
-    return is_published and not _DOCKER_ADDRESS.match(host)  # the host's address is for clients
+    return is_published and address not in _DOCKER_NETWORK  # the host's address is for clients

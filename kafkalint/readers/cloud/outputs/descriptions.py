@@ -1,11 +1,10 @@
 """What files of outputs say about each cluster, before it becomes a model."""
 
-import ipaddress
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from kafkalint.core.hosts import DOCKER_HOST, is_loopback
+from kafkalint.core.hosts import is_local
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value
 from kafkalint.model.addresses import Address, servers, share_address
@@ -191,17 +190,7 @@ def _remote_addresses(description: Description, document: Document) -> frozenset
         found += hosts
     for name in description.names.of(Meaning.PROPERTIES):
         found += properties.real_addresses(document[name.path])
-    return frozenset(address for address in found if not _is_local(address.host))
-
-
-def _is_local(host: str) -> bool:
-    if not host or is_loopback(host) or host in DOCKER_HOST:
-        return True
-    try:
-        address = ipaddress.ip_address(host.strip("[]"))
-    except ValueError:
-        return False
-    return address.is_link_local or address.is_unspecified
+    return frozenset(address for address in found if not is_local(address.host))
 
 
 def join(descriptions: Iterable[Description]) -> list[Description]:
