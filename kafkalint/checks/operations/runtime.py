@@ -20,6 +20,7 @@ from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings import effective
+from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
@@ -158,12 +159,8 @@ def _quantity(size: int, mebi: str, gibi: str) -> str:
 
 
 def _size(number: int) -> str:
-    for unit, size in (("GiB", 1 << 30), ("MiB", 1 << 20)):
-        if number >= size:
-            return (
-                f"{number / size:g} {unit}" if number % size == 0 else f"{number / size:.1f} {unit}"
-            )
-    return f"{number} bytes"
+    # So little memory is a number that lacks its unit, so it is shown as written.
+    return format_bytes(number, is_short=True) if number >= 1 << 20 else f"{number} bytes"
 
 
 @check

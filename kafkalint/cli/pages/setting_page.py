@@ -18,6 +18,7 @@ from kafkalint.knowledge.images.family import Family
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.knowledge.roles import SERVER_ROLES, ServerRole
 from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.model.facts.storage.amounts import format_bytes, format_duration
 from kafkalint.reporters.text.paint import Paint, columns
 
 _LISTENER = "listener.name."
@@ -30,9 +31,7 @@ _UPDATES = {
     "per-broker": "without a restart, per broker",
     "cluster-wide": "without a restart, per broker or cluster-wide",
 }
-_TIMES = ((86400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
-_SIZES = ((1 << 40, "TiB"), (1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB"))
-_UNITS = {"ms": 0.001, "seconds": 1, "secs": 1, "minutes": 60, "hours": 3600}
+_MILLISECONDS = {"ms": 1, "seconds": 1000, "secs": 1000, "minutes": 60_000, "hours": 3_600_000}
 _LARGEST = {str((1 << bits) - 1) for bits in (31, 63)}
 
 _VARIABLE = regex("[A-Z][A-Z0-9]*(_[A-Za-z0-9]+|_)*_[A-Za-z0-9_]*")
@@ -437,25 +436,12 @@ def _larger(key: str, text: str) -> str:
     if not text.isdigit() or text == "0":
         return ""
     unit = key.rpartition(".")[2]
-    if unit in _UNITS:
-        return _duration(int(text) * _UNITS[unit], unit)
-    return _size(int(text)) if unit == "bytes" else ""
-
-
-def _duration(seconds: float, unit: str) -> str:
-    for length, name in _TIMES:
-        number = seconds / length
-        if number >= 1 and number == int(number):
-            text = f"{int(number)} {name}{'' if number == 1 else 's'}"
-            return "" if text.rstrip("s").endswith(unit.rstrip("s")) else text
-    return ""
-
-
-def _size(number: int) -> str:
-    for size, name in _SIZES:
-        if number >= size and number * 10 % size == 0:
-            return f"{number / size:g} {name}"
-    return ""
+    number = int(text)
+    if unit in _MILLISECONDS:
+        duration = format_duration(number * _MILLISECONDS[unit])
+        return "" if duration.rstrip("s").endswith(unit.rstrip("s")) else duration
+    is_round = number % 1024 == 0
+    return format_bytes(number, is_short=True) if unit == "bytes" and is_round else ""
 
 
 def describe_type(definition: Definition) -> str:
