@@ -226,10 +226,11 @@ ABSENT: Value[Any] = Value(None, (), _ABSENT)
 
 _add_numbers = _arithmetic("+", operator.add, operator.add)
 
+_UNARY: dict[str, Callable[..., Any]] = {"!": inverse, "-x": negate}
+
 OPERATORS: dict[str, Callable[..., Any]] = {
     "[]": lambda *items: items,
-    "!": inverse,
-    "-x": negate,
+    **_UNARY,
     "==": equal,
     "!=": _unequal,
     "<": _comparison("<", operator.lt),

@@ -158,6 +158,10 @@ _ARITHMETIC: _Functions = {
     "//": operator.floordiv,
     "%": operator.mod,
 }
+_MEMBERSHIP: _Functions = {
+    "in": lambda item, items: item in items,
+    "notin": lambda item, items: item not in items,
+}
 _COMPARISONS: _Functions = {
     **dict.fromkeys(("eq", "equalto", "==", "="), operator.eq),
     **dict.fromkeys(("ne", "!="), operator.ne),
@@ -165,8 +169,7 @@ _COMPARISONS: _Functions = {
     **dict.fromkeys(("gt", ">"), operator.gt),
     **dict.fromkeys(("lteq", "le", "<="), operator.le),
     **dict.fromkeys(("gteq", "ge", ">="), operator.ge),
-    "in": lambda item, items: item in items,
-    "notin": lambda item, items: item not in items,
+    **_MEMBERSHIP,
 }
 _TESTS: _Functions = {
     "boolean": lambda data: isinstance(data, bool),

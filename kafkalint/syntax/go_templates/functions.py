@@ -220,21 +220,33 @@ def _first_true(*values: Any) -> Any:
     return next((value for value in values if is_true(value)), None)
 
 
+def _is_empty(value: Any) -> bool:
+    return not is_true(value)
+
+
+def _ternary(one: Any, other: Any, condition: Any) -> Any:
+    return one if condition else other
+
+
+def _indented_on_new_line(width: Any, text: Any) -> str:
+    return f"\n{texts.indented(width, text)}"
+
+
 _WITH_MARKS: dict[str, Function] = {
     "default": lambda other, *values: values[0] if values and is_true(values[0]) else other,
     "coalesce": _first_true,
-    "ternary": lambda one, other, condition: one if condition else other,
+    "ternary": _ternary,
     "toString": text_of,
     "print": texts.printed,
     "indent": texts.indented,
-    "nindent": lambda width, text: f"\n{texts.indented(width, text)}",
+    "nindent": _indented_on_new_line,
     "quote": texts.quoted,
     "trim": texts.trimmed,
     "toYaml": to_yaml,
     "toYamlPretty": to_pretty_yaml,
     "tuple": lambda *items: list(items),
-    "not": lambda value: not is_true(value),
-    "empty": lambda value: not is_true(value),
+    "not": _is_empty,
+    "empty": _is_empty,
     "list": lambda *items: list(items),
     "dict": lambda *pairs: {
         str(key): value for key, value in zip_longest(pairs[::2], pairs[1::2], fillvalue="")
