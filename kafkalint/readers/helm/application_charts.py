@@ -15,8 +15,9 @@ from itertools import chain
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.helm import deployed_charts, known_dependencies, local_charts, releases
+from kafkalint.readers.helm.application_sets import UNRESOLVED
 from kafkalint.readers.helm.dependencies import chart_index
-from kafkalint.readers.helm.deployed_charts import UNRESOLVED, Filter
+from kafkalint.readers.helm.deployed_charts import Filter
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.releases import ChartReference, Release
 from kafkalint.readers.kubernetes.helm_files import enclosing_chart

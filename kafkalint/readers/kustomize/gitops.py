@@ -267,7 +267,7 @@ class Applications:
 
     def _generate_sources(self, file: ClaimedFile) -> list[Source]:
         """Return the sources of the applications that the file's ApplicationSets generate."""
-        from kafkalint.readers.helm.deployed_charts import ApplicationSet
+        from kafkalint.readers.helm.application_sets import ApplicationSet
 
         sources: list[Source] = []
         budget = Budget()

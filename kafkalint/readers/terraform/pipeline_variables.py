@@ -1,14 +1,12 @@
 """The variables that scripts, CI jobs and other tools pass to a root module.
 
-Sources: the options of `terraform plan` and `apply`, and "Variable Definition Precedence".
+Source: "Variable Definition Precedence" in Terraform's documentation.
 """
 
 import posixpath
 from collections.abc import Iterator, Sequence, Set
 from contextlib import suppress
-from dataclasses import replace
 from functools import cache, lru_cache
-from itertools import dropwhile
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
@@ -17,15 +15,19 @@ from kafkalint.interpreters.commands import is_illustration
 from kafkalint.interpreters.commands.calls import (
     Argument,
     Call,
-    Parsed,
     as_pattern,
-    environment_of_names,
 )
 from kafkalint.interpreters.commands.effects import written_files
 from kafkalint.interpreters.commands.files import is_for_secrets
 from kafkalint.interpreters.commands.index import Assignment, Tool, call_index, matches, resolved
 from kafkalint.interpreters.commands.tools import TERRAFORM
-from kafkalint.readers.terraform import is_variables
+from kafkalint.readers.terraform.apply_commands import (
+    PREFIX,
+    Command,
+    command_of,
+    selected_state,
+    with_written_files,
+)
 from kafkalint.readers.terraform.module_files import read_variables
 from kafkalint.syntax import failures, hcl
 from kafkalint.syntax.hcl.tree import Block, Expression, Object
@@ -33,39 +35,11 @@ from kafkalint.syntax.text import Text
 from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import environment_of_file
 
-PREFIX = "TF_VAR_"
-
-_TAKES_VALUE = regex(
-    r"--?(?:var|var-file|target|exclude|replace|out|state(?:-out)?|backup|parallelism|lock-timeout"
-    r"|[\w-]+-(?:dir|config|role|source|level|path|parallelism))"
-).fullmatch
-_DIRECTORY_OPTIONS = ("-chdir", "--working-dir", "--terragrunt-working-dir")
 _MODULE_FILES = (".tf", ".tofu", "terragrunt.hcl")
 _VARIABLE_FILE = regex(r"\.tfvars")
 _OTHER_TOOLS = Tool(
     regex(""), (regex('"tfe_variable"'), regex('component "')), endings=(".tf", ".hcl")
 )
-
-
-class Command(NamedTuple):
-    """A call that applies a root module, or saves a plan for it.
-
-    Attributes:
-        directories: Patterns for the root module.
-        environment: The one that it is for, or "".
-        files: The variable files that it passes, or that its script copies to the module.
-        assignments: Its variables in rising precedence. Those of the environment keep `PREFIX`.
-        is_certain: Whether it is certainly such a call, and is in a shell.
-        ends_with_file: Whether a variable file follows a `-var`, and so may replace its value.
-    """
-
-    call: Call
-    directories: tuple[str, ...]
-    environment: str
-    files: tuple[Argument, ...]
-    assignments: tuple[Assignment, ...]
-    is_certain: bool
-    ends_with_file: bool
 
 
 class Passed(NamedTuple):
@@ -210,10 +184,10 @@ class PipelineVariables:
             plans = {name for call in calls for name in call.values("-out")}
             written = list(self._written_files(text)) if ".tfvars" in text.content else []
             for call in calls:
-                if state := _selected_state(call):
+                if state := selected_state(call):
                     selected[call.names[-2:]] = state
-                elif command := _command(call, selected.get(call.names[-2:], ""), plans):
-                    commands.append(_with_written_files(command, written))
+                elif command := command_of(call, selected.get(call.names[-2:], ""), plans):
+                    commands.append(with_written_files(command, written))
         return commands
 
     def _written_files(self, text: Text) -> Iterator[tuple[Call, str, str]]:
@@ -254,116 +228,6 @@ def _common_literals(
         first = by_name[name][0]
         if all(item.is_literal and item.value == first.value for item in by_name[name]):
             yield name, first
-
-
-def _selected_state(call: Call) -> str:
-    """Return the workspace or the backend that a call selects, which may name an environment."""
-    if "workspace" in call.arguments and {"select", "new"} & set(call.arguments):
-        return call.words[-1].pattern
-    backends = [as_pattern(value) for value in call.values("-backend-config")]
-    return " ".join(value for value in backends if "=" not in value or value.startswith("key="))
-
-
-def _command(call: Call, workspace: str, plans: Set[str]) -> Command | None:
-    found = call.subcommand(("apply", "plan"), _TAKES_VALUE)
-    if found is None:
-        return None
-    subcommand, rest = found
-    words = replace(rest, words=(*_default_arguments(call), *rest.words)).parsed(_TAKES_VALUE, 1)
-    if words.has("-destroy") or (subcommand == "plan" and not words.values("-out")):
-        return None
-    options = [Assignment.of(word, call) for word in words.values("-var", "--var")]
-    files = words.values("-var-file", "--var-file")
-    open_words = _open_words(words, plans)
-    if words.operands and not (options or files or open_words):
-        return None  # Terraform accepts no variables beside a saved plan.
-
-    named = _named_environment(call, files, options, workspace)
-    # A saved plan is applied later, whatever its step is called.
-    of_job = environment_of_names(call.names, counts_trials=subcommand != "plan")
-    return Command(
-        call,
-        _directories(call, words),
-        named or of_job or environment_of_file(call.origin.path),
-        tuple(files),
-        (*_variables(call), *options, *(Assignment.open(word, call) for word in open_words)),
-        is_certain=subcommand != "*" and call.is_exact,
-        ends_with_file=_ends_with_file(words),
-    )
-
-
-def _default_arguments(call: Call) -> Iterator[Argument]:
-    for name, values in call.variables("TF_CLI_ARGS").items():
-        if name.removeprefix("TF_CLI_ARGS") in ("", "_apply", "_plan"):
-            yield from (part for word in values for part in word.as_optional_words())
-
-
-def _open_words(words: Parsed, plans: Set[str]) -> list[Argument]:
-    others = (word for word in words.operands if not _is_saved_plan(word, plans))
-    return [*words.open_words, *others]
-
-
-def _is_saved_plan(operand: Argument, plans: Set[str]) -> bool:
-    is_name = operand.pattern != "*" and not operand.text.startswith("@")  # PowerShell's `@args`
-    return is_name or operand.text in plans or "plan" in operand.text.lower()
-
-
-def _ends_with_file(words: Parsed) -> bool:
-    names = (name.lstrip("-") for name, _ in words.options)
-    return "var-file" in dropwhile(lambda name: name != "var", names)
-
-
-def _directories(call: Call, words: Parsed) -> tuple[str, ...]:
-    directories = call.directories
-    for word in words.values(*_DIRECTORY_OPTIONS)[-1:]:
-        path = word.guess(0) if word.pattern == "*" else word.text
-        directories = tuple(resolved(start, path) for start in directories)
-    if "run-all" in call.arguments or "--all" in call.arguments:
-        directories += tuple(posixpath.join(start, "**") for start in directories)
-    return directories
-
-
-def _named_environment(
-    call: Call, files: Sequence[Argument], options: Sequence[Assignment], workspace: str
-) -> str:
-    chosen = [item.value for item in options if item.name in ("env", "environment", "stage")]
-    words = (*files, *call.variables("TF_WORKSPACE").get("TF_WORKSPACE", ()))
-    return environment_of_file(
-        " ".join(("", *(word.pattern for word in words), *chosen, workspace))
-    )
-
-
-def _variables(call: Call) -> Iterator[Assignment]:
-    """Yield the variables of a call's environment, also those that a wrapper such as `env` sets."""
-    for name, words in call.variables(PREFIX).items():
-        for word in words:
-            if word.is_optional or word.text != f"${{{name}}}":
-                origin = word.origin if word.origin.path else call.origin
-                item = Assignment(as_pattern(name), word.pattern, origin, call)
-                yield item._replace(environment=word.environment)
-    for word in call.prefix:
-        if word.text.startswith(PREFIX):
-            yield Assignment.of(word, call)._replace(is_literal=False)
-
-
-def _with_written_files(command: Command, written: Sequence[tuple[Call, str, str]]) -> Command:
-    """Add the variable files that the file of a command writes, and that Terraform then loads."""
-    passed = [posixpath.basename(word.pattern) for word in command.files]
-    for call, name, source in written:
-        is_loaded = is_variables(name) or name in passed
-        if (
-            not is_loaded
-            or is_for_secrets(name)
-            or call.environment not in ("", command.environment or "production")
-        ):
-            continue
-        if source:
-            kept = (word for word in command.files if posixpath.basename(word.pattern) != name)
-            command = command._replace(files=(Argument(source, call.origin), *kept))
-        else:
-            unread = Assignment("*", "*", call.origin, call)
-            command = command._replace(assignments=(unread, *command.assignments))
-    return command
 
 
 def _of_block(block: Block) -> Iterator[Assignment]:

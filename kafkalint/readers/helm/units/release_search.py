@@ -23,7 +23,7 @@ from kafkalint.readers.helm import (
     installer_search,
     offers,
 )
-from kafkalint.readers.helm.deployed_charts import UNRESOLVED
+from kafkalint.readers.helm.application_sets import UNRESOLVED
 from kafkalint.readers.helm.helmfiles import Helmfile
 from kafkalint.readers.helm.releases import ChartReference, Release
 from kafkalint.readers.helm.units.chart_search import ChartSearch, has_word

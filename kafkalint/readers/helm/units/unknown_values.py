@@ -9,8 +9,8 @@ from typing import NamedTuple
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin
 from kafkalint.readers.helm import chart_values, deployed_charts, offers
+from kafkalint.readers.helm.application_sets import UNRESOLVED
 from kafkalint.readers.helm.dependencies import ChartIndex
-from kafkalint.readers.helm.deployed_charts import UNRESOLVED
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.known_dependencies import KnownCharts
 from kafkalint.readers.helm.offers import LocalOffers
