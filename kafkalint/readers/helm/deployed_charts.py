@@ -93,7 +93,8 @@ def _unit(resource: Field, path: str, namespace: str, layers: Sequence[Layer]) -
     name = resource.get("metadata", "name").word
     hints = ("", *(layer.name for layer in layers), namespace, name)
     files = releases.layer_files(layers, path)
-    return Unit(f"{path}:{name}" if name else path, path, files, environment_word(" ".join(hints)))
+    environment = environment_word(" ".join(hints))
+    return Unit(f"{path}:{name}" if name else path, path, files, environment, origin=resource.place)
 
 
 def _flux_release(

@@ -471,7 +471,10 @@ class _State:
         environment = "" if self._run.environment == _DEFAULT else self._run.environment
         title = f"{self._path}:{posixpath.join(environment, name)}"
         files = releases.layer_files(layers, *self._files)
-        unit = Unit(title, self._path, files, environment, kube_context=self._kube_context(item))
+        kube_context = self._kube_context(item)
+        unit = Unit(
+            title, self._path, files, environment, kube_context=kube_context, origin=item.origin
+        )
         caveats = key_table("helmfile-release").caveats(item)
         caveats += key_table("helmfile").caveats(self._spec)
         return Release(

@@ -249,6 +249,7 @@ class _Command(NamedTuple):
     chart: Chart
     files: tuple[str, ...]
     values: Mapping
+    origin: Origin
 
 
 class _Directory:
@@ -266,7 +267,7 @@ class _Directory:
         for paths, command in self._commands.items():
             if any(file.path in paths for file in files):
                 layers = [releases.load_layer(path, self._workspace) for path in paths]
-                yield from _stacked(command.chart, layers, command.values)
+                yield from _stacked(command.chart, layers, command.values, command.origin)
                 pending = {path: text for path, text in pending.items() if path not in paths}
         for text in pending.values():
             if not self._scripts and not _marks().search(text.plain):
@@ -399,7 +400,7 @@ def _known_command(call: Call) -> _Command | None:
         value = Scalar(item.origin.path, item.origin.span or values.span, text)
         if "*" not in item.name:
             values = merged(values, nested(item.name.split("."), value))
-    return None if chart is None else _Command(chart, tuple(found.files), values)
+    return None if chart is None else _Command(chart, tuple(found.files), values, call.origin)
 
 
 def _overrides_broker_settings(raw_values: Mapping) -> bool:
@@ -432,7 +433,7 @@ def _is_saved_defaults(values: ChartValues) -> bool:
 
 
 def _stacked(
-    chart: Chart | None, layers: Sequence[Layer], overrides: Mapping
+    chart: Chart | None, layers: Sequence[Layer], overrides: Mapping, origin: Origin | None = None
 ) -> Iterator[ChartValues]:
     available = [layer.values for layer in layers if layer.values is not None]
     unseen = next(
@@ -446,7 +447,7 @@ def _stacked(
     if available:
         paths = tuple(layer.name for layer in layers)
         raw_values = reduce(merged, available)
-        unit = Unit(" + ".join(paths), paths[-1], paths)
+        unit = Unit(" + ".join(paths), paths[-1], paths, origin=origin)
         all_values = (
             merged(raw_values, overrides) if overrides.path != raw_values.path else raw_values
         )

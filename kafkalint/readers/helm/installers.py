@@ -12,7 +12,7 @@ from functools import cache
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin
+from kafkalint.core.values import Origin, Span
 from kafkalint.interpreters.commands import is_illustration
 from kafkalint.interpreters.commands.calls import Call
 from kafkalint.interpreters.commands.index import call_index
@@ -67,6 +67,11 @@ class Installer:
     call: Call | None = None
     literals: Mapping[tuple[str, str, str], Layer] = field(default_factory=dict)
     open_word: Origin | None = None
+
+    @property
+    def origin(self) -> Origin:
+        """The start of its first line."""
+        return Origin(self.path, Span(self.line, 1, self.line, 1))
 
     @property
     def environment(self) -> str:

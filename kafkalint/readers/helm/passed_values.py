@@ -9,7 +9,6 @@ from itertools import chain
 
 from kafkalint.core import render_commands
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Origin, Span
 from kafkalint.interpreters.commands.index import call_index
 from kafkalint.model.container import flatten
 from kafkalint.model.fingerprint import digest
@@ -147,9 +146,10 @@ class PassedValuesSearch:
                 layers = (*inline, *self._known.as_subchart(inline, directory))
                 is_available = all(layer.values is not None for layer in layers)
                 values = replace(release, layers=layers).values if is_available else None
-                origin = Origin(installer.path, Span(installer.line, 1, installer.line, 1))
                 is_deployed = installer.installs(release, self._files)
-                yield [Candidate(origin, values, is_certain=True, is_deployed=is_deployed)]
+                yield [
+                    Candidate(installer.origin, values, is_certain=True, is_deployed=is_deployed)
+                ]
 
     def _unselected_installers(self, top: str) -> list[Installer]:
         """Return the values outside Helm's commands, and the tools outside the checked paths."""

@@ -204,6 +204,7 @@ class _Builder:
             and not _BASES.isdisjoint(entry_point.directory.split("/")),
             inherited=tuple(inherited),
             invalid_files=tuple(self._loader.errors(sorted(input_paths))),
+            origin=entry_point.source.spec.origin if entry_point.source else None,
         )
 
     def _identity(self, entry_point: Kustomization) -> tuple[str, str]:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
 from kafkalint.interpreters.commands import is_illustration
 from kafkalint.interpreters.commands.calls import (
     Argument,
@@ -49,11 +50,13 @@ class Passed(NamedTuple):
         assignments: All values that it may get, except those of its own variable files.
         literals: Those that every command passes, by name.
         files_win: Whether its own variable files may replace those.
+        origin: The first command that passes those files, or None.
     """
 
     assignments: list[Assignment]
     literals: dict[str, Assignment]
     files_win: bool
+    origin: Origin | None
 
 
 class PipelineVariables:
@@ -95,7 +98,9 @@ class PipelineVariables:
                 assignments.append(item)
         assignments = [item for item in assignments if item.environment in environments]
         literals = dict(_common_literals(commands, assignments))
-        return Passed(assignments, literals, any(one.ends_with_file for one in commands))
+        files_win = any(command.ends_with_file for command in commands)
+        origin = next((command.call.origin for command in commands if command.files), None)
+        return Passed(assignments, literals, files_win, origin)
 
     def _find_commands_of(self, directory: str) -> list[Command]:
         top = self._index.top(directory)

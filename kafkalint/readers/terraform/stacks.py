@@ -206,6 +206,7 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
             entry=directory,
             var_files=var_files,
             enabled_by=enabled_by,
+            origin=root.passed.origin,
         )
         return cluster.in_unit(unit)
 

@@ -2,7 +2,6 @@
 
 import posixpath
 from collections.abc import Sequence
-from dataclasses import replace
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.notices import Notice
@@ -161,11 +160,14 @@ class ValueStacks:
         unit = Unit(chart, directory or ".", files, uses_defaults=True, has_defaults=has_defaults)
         if stack:
             path = stack[-1].name
+            passing = (item for item in self._output.installers if item.passes(path, directory))
             unit = Unit(
-                f"{chart} + {path.removeprefix(posixpath.join(directory, ''))}", path, files
-            )
-            unit = replace(
-                unit, entry=directory or ".", values=tuple(layer.name for layer in stack)
+                f"{chart} + {path.removeprefix(posixpath.join(directory, ''))}",
+                path,
+                files,
+                entry=directory or ".",
+                values=tuple(layer.name for layer in stack),
+                origin=next((installer.origin for installer in passing), None),
             )
         origin = self._known.defaults(directory).origin
         return Release(ChartReference(directory=directory), origin, tuple(stack), unit)
