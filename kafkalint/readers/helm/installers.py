@@ -93,12 +93,13 @@ class Installer:
         chart = release.chart.directory or ""
         if release.unit.values:
             return self.passes(release.unit.path, chart)
-        if self.local_chart == chart and not self.files:
+        has_files = self._has_files(chart, workspace)
+        if self.local_chart == chart and not has_files:
             return True
         # The defaults stand for production, and most commands without files only test the chart.
         if self.environment == "production" and self.mentions(chart):
             return True
-        if not self.files or not self.may_deploy_production(chart):
+        if not has_files or not self.may_deploy_production(chart):
             return False
         has_own_release = self.resolved_files(chart, workspace) is not None
         return not has_own_release and self.may_install(chart, workspace)
@@ -114,12 +115,19 @@ class Installer:
             return True
         # A name that is only a variable may be that of the release's file.
         may_pass_file = release.unit.values and "*" in map(_suffix, self.files)
-        if (self.files and not may_pass_file) or not self._names(chart, workspace):
+        if not may_pass_file and self._has_files(chart, workspace):
+            return False
+        if not self._names(chart, workspace):
             return False
         # Without the values file of an environment, it is another release.
         is_unnamed = may_pass_file or not (named_environment and release.unit.values)
         may_be_same = is_unnamed and self.may_deploy_production(chart)
         return bool(may_be_same) or self.environment == environment
+
+    def _has_files(self, chart: str, workspace: Workspace) -> bool:
+        """Return whether it passes values files, other than the chart's own defaults."""
+        defaults = posixpath.join(chart, "values.yaml")
+        return bool(self.files) and self.resolved_files(chart, workspace) != [defaults]
 
     def _names(self, chart: str, workspace: Workspace) -> bool:
         """Return whether its chart is the local one in a directory, rather than a namesake."""
