@@ -113,9 +113,9 @@ def _lost_reference(base: Cluster, head: Cluster) -> Caveat | None:
     kafka = described_kafka(base)
     if kafka is None or not kafka.metrics_reference.get("name").word:
         return None
-    if any(caveat.kind == "reference" for caveat in base.gaps.caveats):
+    if any(caveat.is_reference for caveat in base.gaps.caveats):
         return None
-    return next((caveat for caveat in head.gaps.caveats if caveat.kind == "reference"), None)
+    return next((caveat for caveat in head.gaps.caveats if caveat.is_reference), None)
 
 
 def _loss_of_requirements(comparison: Comparison, base: Cluster, head: Cluster) -> _Loss | None:

@@ -17,7 +17,7 @@ type Getter = Callable[[Any], Any]
 
 HIDDEN = frozenset(
     {"memo", "anchor", "definition", "blocks", "surroundings", "identity", "is_alone"}
-    | {"directives", "tasks", "joined_from"}
+    | {"directives", "tasks", "joined_from", "passed_values"}
 )
 """The attributes that only the engine uses. Rules cannot read them."""
 _PLAIN = (int, float, str, bool, tuple, list, frozenset, set)

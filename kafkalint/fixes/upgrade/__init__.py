@@ -135,7 +135,7 @@ def _unread_inputs(cluster: Cluster) -> list[Value[object]]:
     """Return an unknown for each unread node, and each input that could change a node."""
     doubts: list[Value[object]] = [unknown(unread.reason) for unread in cluster.gaps.unread]
     for caveat in cluster.gaps.caveats:
-        if caveat.kind == "invalid-file" or "quorum" in caveat.requirements:
+        if caveat.is_invalid_file or "quorum" in caveat.requirements:
             doubts.append(unknown(caveat.reason))
     for node in brokers(cluster):
         if node.is_up.is_false:
