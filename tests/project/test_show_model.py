@@ -27,6 +27,7 @@ metadata: {name: orders}
 spec:
   kafka:
     replicas: {{ .Values.brokers }}
+    listeners: [{name: plain, port: 9092, type: internal, tls: false}]
 """
 TERRAFORM = """\
 variable "hours" {
