@@ -9,6 +9,7 @@ from ready_clusters import DURABILITY_UNKNOWN, example, unmet_requirements
 
 pytestmark = pytest.mark.slow
 
+OWN_BROKER = '["kafka-1.example.com:9092"]'
 REMOTE_STATE = 'split(",", data.terraform_remote_state.bus.outputs.servers)'
 MANIFEST = """\
 resource "kubernetes_manifest" "receipts" {
@@ -63,7 +64,7 @@ resource "kafka_topic" "receipts" {{
 @pytest.mark.parametrize(
     ("servers", "status"),
     [
-        ('["kafka-1.example.com:9092"]', "not-met"),
+        (OWN_BROKER, "not-met"),
         ('["localhost:9092"]', "unknown"),
         (REMOTE_STATE, "unknown"),
         ('["sandbox.example.net:9092"]', None),
@@ -73,6 +74,30 @@ def test_address_decides_whose_topics_they_are(tree: Tree, servers: str, status:
     tree({**example("vms", "vms"), "topics/main.tf": topics(servers)})
 
     assert unmet_requirements("vms").get("replication") == status
+
+
+@pytest.mark.parametrize(
+    ("host", "status"), [("kafka-2.example.com", "not-met"), ("sandbox.example.net", "unknown")]
+)
+def test_every_provider_must_name_the_cluster(tree: Tree, host: str, status: str) -> None:
+    second = f'provider "kafka" {{\n  alias = "b"\n  bootstrap_servers = ["{host}:9092"]\n}}\n'
+    tree({**example("vms", "vms"), "topics/main.tf": topics(OWN_BROKER) + second})
+
+    assert unmet_requirements("vms")["replication"] == status
+
+
+def test_stack_without_a_provider_names_no_cluster(tree: Tree) -> None:
+    stack = topics(OWN_BROKER)
+    tree({**example("vms", "vms"), "topics/main.tf": stack[stack.index("resource") :]})
+
+    assert unmet_requirements("vms")["replication"] == "unknown"
+
+
+def test_address_of_two_clusters_names_neither(tree: Tree) -> None:
+    tree({**example("vms", "east"), **example("vms", "west"), "topics/main.tf": topics(OWN_BROKER)})
+
+    assert unmet_requirements("east")["replication"] == "unknown"
+    assert unmet_requirements("west")["replication"] == "unknown"
 
 
 @pytest.mark.parametrize(

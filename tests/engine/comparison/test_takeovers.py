@@ -92,11 +92,14 @@ def inventory(directory: str, host: str) -> Files:
 
 
 SERVER = '"a.example.com:9093"'
+SERVICE = '"kafka.shop.svc:9092"'
+FULL_SERVICE = '"kafka.shop.svc.cluster.local:9092"'
 TAKEOVERS = {
     "state": (state("prod", "a") | state("staging", "b"), state("staging", "a")),
     "state of an added stack": (state("prod", "a"), state("dev", "a")),
     "state with a final slash": (state("prod", "a"), state("staging", "a/")),
     "short host name": (provider("prod", '"bus-prod:9093"'), provider("qa", '"bus-prod:9093"')),
+    "host name in capitals": (provider("prod", SERVER), provider("qa", SERVER.upper())),
     "state, by topics": (state("prod", "a"), state("staging", "a", resource=TOPIC)),
     "remote workspace": (workspace("prod", 'name = "a"'), workspace("staging", 'name = "a"')),
     "terragrunt": (terragrunt("prod", "a") | terragrunt("qa", "b"), terragrunt("qa", "a")),
@@ -150,6 +153,8 @@ SEPARATE = {
     "unknown address": (provider("prod", "var.server"), provider("staging", "var.server")),
     "loopback": (provider("prod", '"127.0.0.1:9092"'), provider("staging", '"127.0.0.1:9092"')),
     "service": (provider("prod", '"kafka:9092"'), provider("staging", '"kafka:9092"')),
+    "service with its namespace": (provider("prod", SERVICE), provider("staging", SERVICE)),
+    "service with its domain": (provider("prod", FULL_SERVICE), provider("staging", FULL_SERVICE)),
     "no namespace": (overlay("prod", ""), overlay("staging", "")),
     "local overlay": (overlay("prod", "shop"), overlay("local", "shop")),
     "repeated name": (overlay("prod", "shop") | overlay("qa", "shop"), overlay("staging", "shop")),

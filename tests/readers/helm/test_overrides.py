@@ -32,6 +32,18 @@ jobs:
           helm upgrade --install bus platform/charts/data/bus
           --set copies=1
 """
+OFFLINE_ALERT = """\
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata: {name: offline, namespace: kafka}
+spec:
+  groups:
+    - name: offline
+      rules:
+        - alert: KafkaOfflinePartitions
+          expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+          for: 1m
+"""
 slow = pytest.mark.slow
 
 
@@ -39,6 +51,7 @@ slow = pytest.mark.slow
     ("path", "text"),
     [
         ("up.sh", f"{INSTALL} --set copies=1"),
+        ("up.sh", f"{INSTALL} -f {BUS}/values.yaml --set copies=1"),
         pytest.param("up.sh", f"cd {BUS}\nhelm install bus . --set copies=1", marks=slow),
         pytest.param("up.sh", f'A=(\n --set copies=1\n)\n{INSTALL} "${{A[@]}}"', marks=slow),
         pytest.param("Makefile", f"SET := --set copies=1\nup:\n\t{INSTALL} $(SET)", marks=slow),
@@ -143,6 +156,33 @@ def test_values_for_something_else_change_nothing(tree: Tree, files: dict[str, s
 )
 def test_unavailable_values_withdraw_everything(tree: Tree, files: dict[str, str]) -> None:
     tree({**CHART, **files})
+
+    assert unmet_requirements() == ALL_UNKNOWN
+
+
+def test_override_that_removes_an_alert_withdraws_monitoring(tree: Tree) -> None:
+    # Another required alert is outside the chart, so the chart alone fails with either value.
+    path = f"{BUS}/templates/monitoring.yaml"
+    lag = r"(?s) {8}- alert: KafkaConsumerLag.*?15m\n"
+    template = re.sub(lag, r"{{- if .Values.lagAlert }}\n\g<0>{{- end }}\n", CHART[path])
+    tree(
+        {
+            **CHART,
+            path: re.sub(r"(?s) {8}- alert: KafkaOfflinePartitions.*?1m\n", "", template),
+            f"{BUS}/values.yaml": "copies: 3\nthreads: 8\nlagAlert: true\n",
+            "monitoring/offline.yaml": OFFLINE_ALERT,
+        }
+    )
+    assert unmet_requirements() == {}
+
+    tree({"up.sh": f"{INSTALL} --set lagAlert=false\n{INSTALL}\n"})
+
+    assert unmet_requirements() == {"monitoring": "unknown"}
+
+
+@slow
+def test_override_that_stops_the_brokers_withdraws_everything(tree: Tree) -> None:
+    tree({**CHART, "up.sh": f"{INSTALL} --set threads=0\n{INSTALL}\n"})
 
     assert unmet_requirements() == ALL_UNKNOWN
 

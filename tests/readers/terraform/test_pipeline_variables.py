@@ -47,6 +47,22 @@ JOB:
   variables:
     TF_VAR_copies: "1"
 """
+REGIONS = {
+    "infra/bus/site.tf": 'variable "site" {}\n',
+    "infra/bus/east.tfvars": 'site = "east"\n',
+    "infra/bus/west.tfvars": 'site = "west"\n',
+}
+
+
+def replication_by_region(cli: Cli) -> dict[str, str]:
+    clusters = cli("check", "--select", "guide", "--format", "json").json["clusters"]
+    return {
+        region: row["status"]
+        for region in ("east", "west")
+        for cluster in clusters
+        for row in cluster["requirements"]
+        if region in cluster["id"] and row["id"] == "replication"
+    }
 
 
 @pytest.mark.slow
@@ -155,6 +171,23 @@ def test_command_in_a_string_gets_the_values_of_its_module(tree: Tree, text: str
     tree({**STACK, "infra/bus/topics.tf": command})
 
     assert unmet_requirements() == DURABILITY_UNKNOWN
+
+
+def test_last_variable_file_tells_the_deployments_apart(tree: Tree, cli: Cli) -> None:
+    shared = f"{APPLY} -var-file=sizes.tfvars"
+    script = f"{shared} -var-file=east.tfvars -var copies=1\n{shared} -var-file=west.tfvars\n"
+    tree({**STACK, **REGIONS, "infra/bus/sizes.tfvars": "copies = 3\n", "up.sh": script})
+
+    assert replication_by_region(cli) == {"east": "not-met", "west": "met"}
+
+
+@pytest.mark.parametrize("option", ["", "-var-file=$FILE", "-var-file=secrets.tfvars"])
+def test_command_that_selects_no_deployment_counts_for_each(
+    tree: Tree, cli: Cli, option: str
+) -> None:
+    tree({**STACK, **REGIONS, "up.sh": f"{APPLY} {option} -var copies=$COPIES\n"})
+
+    assert replication_by_region(cli) == {"east": "unknown", "west": "unknown"}
 
 
 def test_excluded_script_changes_nothing(tree: Tree, cli: Cli) -> None:
