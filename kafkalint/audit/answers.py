@@ -13,6 +13,7 @@ from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
+from kafkalint.model.facts.monitoring import exporters
 from kafkalint.model.inputs import Caveat
 
 _PRODUCTION = Environment("production", NO_REASON)
@@ -25,6 +26,8 @@ class Answers(NamedTuple):
     problems: frozenset[tuple[str, str]]
     serious_problems: frozenset[tuple[str, str]]
     monitoring_problems: frozenset[tuple[str, str]]
+    exporters: frozenset[str]
+    scrape_target_count: int
 
 
 def answers_of(cluster: Cluster) -> Answers:
@@ -40,6 +43,8 @@ def answers_of(cluster: Cluster) -> Answers:
         frozenset(failures),
         frozenset(serious),
         frozenset(key for key, item in failures.items() if item.rule.group == "monitoring"),
+        frozenset(exporters(cluster)),
+        len(cluster.monitoring.scrape_targets),
     )
 
 
@@ -57,11 +62,21 @@ def narrowed_caveat(caveat: Caveat, own: Answers | None, other: Answers | None) 
 
 def _changed_requirements(own: Answers, other: Answers) -> tuple[RequirementId, ...]:
     changed = {key for key in REQUIREMENT_IDS if own.statuses[key] != other.statuses[key]}
-    if other.monitoring_problems - own.monitoring_problems:
-        changed.add("monitoring")  # Its alerts may lie outside the chart.
+    if _may_lose_monitoring(own, other):
+        changed.add("monitoring")
     if not changed and other.serious_problems - own.serious_problems:
         return REQUIREMENT_IDS  # The cluster may not work at all.
     return tuple(key for key in REQUIREMENT_IDS if key in changed)
+
+
+def _may_lose_monitoring(own: Answers, other: Answers) -> bool:
+    """Return whether alerts outside the checked files may have less to rely on."""
+    if other.monitoring_problems - own.monitoring_problems:
+        return True
+    if own.statuses["monitoring"] is Status.MET:
+        return False  # The statuses show a loss.
+    loses_target = other.scrape_target_count < own.scrape_target_count
+    return loses_target or not own.exporters <= other.exporters
 
 
 def is_production(cluster: Cluster, options: Options) -> bool:

@@ -180,6 +180,25 @@ def test_override_that_removes_an_alert_withdraws_monitoring(tree: Tree) -> None
     assert unmet_requirements() == {"monitoring": "unknown"}
 
 
+@pytest.mark.parametrize(
+    "source",
+    [r"    metricsConfig:\n(?: {6}.*\n)+", pytest.param(r"  kafkaExporter:.*\n", marks=slow)],
+)
+def test_override_that_removes_the_metrics_of_other_alerts_withdraws_monitoring(
+    tree: Tree, source: str
+) -> None:
+    files = dict(CHART)
+    files["monitoring/bus.yaml"] = files.pop(f"{BUS}/templates/monitoring.yaml")
+    path = f"{BUS}/templates/kafka.yaml"
+    files[path] = re.sub(source, r"{{- if .Values.metrics }}\n\g<0>{{- end }}\n", CHART[path])
+    tree({**files, f"{BUS}/values.yaml": "copies: 3\nthreads: 8\nmetrics: true\n"})
+    assert unmet_requirements() == {}
+
+    tree({"up.sh": f"{INSTALL} --set metrics=$METRICS\n"})
+
+    assert unmet_requirements() == {"monitoring": "unknown"}
+
+
 @slow
 def test_override_that_stops_the_brokers_withdraws_everything(tree: Tree) -> None:
     tree({**CHART, "up.sh": f"{INSTALL} --set threads=0\n{INSTALL}\n"})
