@@ -3,12 +3,15 @@
 import json
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from fake_cluster import GARBAGE, HANG, FakeCluster, configs_handler, response_class
 from invocation import CommandResult, run_cli
 from jsonschema import Draft202012Validator
 from multitool import Multitool
+
+from kafkalint.network import cluster_reading
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -125,17 +128,16 @@ def test_unreachable_cluster_can_be_allowed() -> None:
 
 
 @pytest.mark.slow
-def test_the_timeout_holds() -> None:
-    import time
-
+def test_the_timeout_holds(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(cluster_reading, "take", take := Mock(wraps=cluster_reading.take))
     silent = {"DescribeCluster": HANG, "DescribeConfigs": HANG, "ListGroups": HANG}
     fake = FakeCluster(handlers=silent)
-    begun = time.monotonic()
     result = run_live("--bootstrap", fake.bootstrap[0], "--timeout", "2", "--fail-on", "never")
     fake.close()
 
     assert result.status == 3
-    assert time.monotonic() - begun < 40  # it would be 60 without the option
+    _, total_seconds, call_seconds = take.call_args.args
+    assert (total_seconds, call_seconds) == (2, 1)
 
 
 class TestSnapshots:

@@ -23,6 +23,7 @@ from invocation import Cli, run_cli
 
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.network import probing
+from kafkalint.network.aws.calls import Session
 from kafkalint.readers.live.snapshot import Controllers, from_json
 
 POD = "main-0.main-brokers.shop.svc"
@@ -125,11 +126,11 @@ def test_timeout_ends_an_aws_call(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "test")
     with socket.create_server(("127.0.0.1", 0)) as silent:
         monkeypatch.setenv("AWS_ENDPOINT_URL", f"http://127.0.0.1:{silent.getsockname()[1]}")
-        started = time.monotonic()
         result = cli("live", "--msk=orders", "--region=eu-west-1", "--timeout=1")
         assert result.status == 3
-    assert time.monotonic() - started < 15
-    assert "--timeout" in result.stderr
+    assert "the time limit was reached (--timeout)" in result.stderr
+    config = Session(seconds=1).client_of("kafka", "eu-west-1").meta.config
+    assert (config.connect_timeout, config.read_timeout) == (1, 1)
 
 
 def test_plan_passes_the_mapping_to_its_own_commands(cli: Cli, make: ClusterFactory) -> None:

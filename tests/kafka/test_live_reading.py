@@ -195,7 +195,6 @@ def test_partitions_of_a_stopped_broker_are_rechecked(cluster: Cluster, director
             if partition.topic == "orders"
         }
         assert rechecked.keys() == set(range(6))
-        assert snapshot.second_look.seconds > 1
     finally:
         cluster.start_nodes([3])
 

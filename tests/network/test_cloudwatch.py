@@ -39,7 +39,7 @@ class Aws:
         del self.answers["ListMetrics"], self.answers["GetMetricData"]
         self.answers["GetClusterPolicy"] = client_error("NotFoundException")
         self.calls: list[str] = []
-        self._now = datetime.now(UTC)
+        self.now = datetime.now(UTC)
         self._client = boto3.client("cloudwatch", region_name=REGION)
 
     def put(self, metric: str, *samples: float, age: int = 2, **labels: object) -> None:
@@ -53,7 +53,7 @@ class Aws:
         point = {
             "MetricName": metric,
             "Dimensions": [{"Name": names[key], "Value": str(labels[key])} for key in labels],
-            "Timestamp": self._now - timedelta(minutes=age),
+            "Timestamp": self.now - timedelta(minutes=age),
         }
         data = [{**point, "Value": sample} for sample in samples]
         self._client.put_metric_data(Namespace="AWS/Kafka", MetricData=data)
@@ -120,7 +120,9 @@ def test_healthy_cluster_shows_its_state_with_source_and_age(aws: Aws) -> None:
     aws.put("SumOffsetLag", 900_000, cluster="clicks", group="search", topic="views")
     report = LiveReport(*MSK)
     assert (report.status, report.findings, report.counts) == (0, [], [0, 0, 0, 12])
-    assert 120 <= report.state["age_seconds"] < 240
+    # CloudWatch dates a sample at the start of its minute.
+    oldest = aws.now - timedelta(minutes=3, seconds=1)
+    assert 120 <= report.state["age_seconds"] <= (datetime.now(UTC) - oldest).total_seconds()
     for name in ("text", "markdown", "html"):
         assert "minutes old" in report.output[name]
         assert "43% used on broker 3" in report.output[name]

@@ -5,6 +5,7 @@ from typing import Any, ClassVar
 
 import kafka.errors as kafka_errors
 import pytest
+from fake_clock import FakeClock
 from fake_cluster import (
     CLOSE,
     GARBAGE,
@@ -101,8 +102,10 @@ class TestTopics:
         assert request_counts[0] == request_counts[1]
         assert request_counts[0]["DescribeConfigs"] == 2 + 3  # 2 for brokers, 3 batches of topics
 
-    @pytest.mark.slow
-    def test_unhealthy_partitions_are_rechecked(self, cluster: ClusterFactory) -> None:
+    def test_unhealthy_partitions_are_rechecked(
+        self, cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr("kafkalint.network.collection.topic_metadata.time", FakeClock())
         looks: list[list[str]] = []
 
         def publish(request: Any) -> Any:
@@ -123,7 +126,7 @@ class TestTopics:
             ("moment", 0, 1, (1,)),
             ("lasting", 0, -1, ()),
         }
-        assert snapshot.second_look.seconds >= 2
+        assert snapshot.second_look.seconds == 2
 
     def test_settings_that_some_topics_refuse_are_unknown_for_these(
         self, cluster: ClusterFactory

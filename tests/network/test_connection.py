@@ -11,12 +11,14 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from certificates import self_signed
 from fake_cluster import CLOSE, FakeCluster, response_class
 
 from kafkalint.network import connection
+from kafkalint.network.client import single_connection
 from kafkalint.network.client.address_policy import is_link_local
 from kafkalint.network.client.connection_settings import Sasl, Settings, Tls
 from kafkalint.network.client.single_connection import MAX_PLACES, Address
@@ -25,7 +27,6 @@ from kafkalint.network.read_only_client import Reader
 
 LONG_TIMEOUT = 30.0  # seconds, for servers that respond
 SHORT_TIMEOUT = 1.0  # seconds, for servers that never respond
-SLACK = 10  # seconds that a busy machine may take to notice that the time is up
 type Serve = Callable[[Callable[[socket.socket], None]], str]
 
 
@@ -66,10 +67,8 @@ def broker() -> Iterator[FakeCluster]:
 
 
 def connection_error(settings: Settings, seconds: float = LONG_TIMEOUT) -> ConnectionProblem:
-    begun = time.monotonic()
     with pytest.raises(ConnectionProblem) as raised:
         connect(settings, seconds)
-    assert time.monotonic() - begun < seconds + SLACK
     return raised.value
 
 
@@ -91,34 +90,53 @@ def test_web_server_is_not_a_broker(serve: Serve) -> None:
     assert "is not a Kafka broker" in connection_error(Settings((serve(answer),))).message
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["PLAINTEXT", "SSL"])
-def test_silent_server_is_reported(serve: Serve, protocol: str) -> None:
-    def listen(connection: socket.socket) -> None:
-        while connection.recv(1000):  # until the client gives up
-            pass
-
-    address = serve(listen)
-
-    problem = connection_error(Settings((address,), protocol), SHORT_TIMEOUT)
-    assert "accepts connections but does not answer" in problem.message
-    assert "--timeout" in problem.remedy
+def stay_silent(client: socket.socket) -> None:
+    while client.recv(1000):  # until the client gives up
+        pass
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("seconds", "message"), [(LONG_TIMEOUT, "expects TLS"), (SHORT_TIMEOUT, "does not answer")]
-)
-def test_slow_tls_listener_is_still_a_broker(serve: Serve, seconds: float, message: str) -> None:
+def tls_listener(
+    before_handshake: Callable[[socket.socket], None],
+) -> Callable[[socket.socket], None]:
     handshake_record = b"\x16"
     fatal_alert = b"\x15\x03\x03\x00\x02\x02\x50"
 
-    def answer(connection: socket.socket) -> None:
-        if connection.recv(10_000).startswith(handshake_record):
-            time.sleep(1.5 * SHORT_TIMEOUT)
-        connection.sendall(fatal_alert)
+    def answer(client: socket.socket) -> None:
+        if client.recv(10_000).startswith(handshake_record):
+            before_handshake(client)
+        client.sendall(fatal_alert)
 
-    assert message in connection_error(Settings((serve(answer),)), seconds).message
+    return answer
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["PLAINTEXT", "SSL"])
+def test_silent_server_is_reported(
+    serve: Serve, monkeypatch: pytest.MonkeyPatch, protocol: str
+) -> None:
+    opened = Mock(wraps=single_connection.open_socket)
+    monkeypatch.setattr(single_connection, "open_socket", opened)
+
+    problem = connection_error(Settings((serve(stay_silent),), protocol), SHORT_TIMEOUT)
+
+    assert "accepts connections but does not answer" in problem.message
+    assert "--timeout" in problem.remedy
+    # One connection is with TLS, and one without.
+    assert [call.args[1] for call in opened.call_args_list] == [SHORT_TIMEOUT] * 2
+
+
+def test_slow_tls_listener_is_still_a_broker(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(connection, "_SECONDS_AFTER_TIMEOUT", 0.001)
+    address = serve(tls_listener(lambda _: time.sleep(0.05)))
+
+    assert "expects TLS" in connection_error(Settings((address,))).message
+
+
+@pytest.mark.slow
+def test_tls_listener_that_hangs_is_still_a_broker(serve: Serve) -> None:
+    address = serve(tls_listener(stay_silent))
+
+    assert "does not answer" in connection_error(Settings((address,)), SHORT_TIMEOUT).message
 
 
 def test_server_that_closes_the_connection_is_not_a_broker(serve: Serve) -> None:

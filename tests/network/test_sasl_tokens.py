@@ -5,7 +5,6 @@ import json
 import socket
 import ssl
 import threading
-import time
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -14,6 +13,7 @@ from urllib.parse import parse_qs, urlparse
 
 import pytest
 from certificates import self_signed
+from fake_clock import FakeClock
 from fake_cluster import ClusterFactory, response_class
 
 from kafkalint.core.errors import UsageError
@@ -211,17 +211,19 @@ class TestRetries:
         monkeypatch: pytest.MonkeyPatch,
         status: int,
     ) -> None:
-        monkeypatch.setattr(sasl, "RETRY_SECONDS", 0.3)
+        monkeypatch.setattr(sasl, "time", FakeClock())
         with pytest.raises(TokenProblem, match=f"answered {status}"):
             bearer_token(Tokens("endpoint", endpoint(status, "{}"), "me", PLANTED))
         assert (len(token_requests) > 1) == (status in (408, 429, 500, 503))
 
-    @pytest.mark.slow
     def test_slow_endpoint_is_no_timeout_of_the_broker(
         self, cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch
     ) -> None:
+        clock = FakeClock()
+        monkeypatch.setattr("kafkalint.network.client.single_connection.time", clock)
+
         def slow_token(_: Tokens) -> str:
-            time.sleep(2.1)
+            clock.sleep(31)
             return "opaque"
 
         monkeypatch.setattr(sasl, "bearer_token", slow_token)
@@ -233,7 +235,7 @@ class TestRetries:
         login = Sasl("OAUTHBEARER", tokens=Tokens("endpoint", "slow"))
 
         assert connect(
-            Settings(cluster(handlers=handlers).bootstrap, "SASL_PLAINTEXT", sasl=login), 2
+            Settings(cluster(handlers=handlers).bootstrap, "SASL_PLAINTEXT", sasl=login), 30
         )
 
 
