@@ -4,10 +4,11 @@ import importlib
 import pkgutil
 import re
 from pathlib import Path
-from time import process_time
 from typing import Any
 
 import pytest
+from backtracking import Matcher
+from resource_usage import Steps, TooManySteps
 
 import kafkalint
 from kafkalint.core.regex import regex
@@ -36,14 +37,12 @@ REPEATED = (
     *("image: ", "kafka", "listeners", "selector:", "server a", "CN=a,", "eyJ-"),
 )
 """Fragments that a hostile file could repeat to cause excessive backtracking."""
-LENGTHS = (500, 8000)
-QUADRATIC = re.compile("a+b")
-"""A minimal pattern with quadratic search time, from which the tests derive their time limit."""
 BOUNDED = {
     ("kafkalint.syntax.semver", "_HYPHEN_RANGE"),  # at most 512 characters, as in Helm
     ("kafkalint.interpreters.scripts.sed", "_PATTERN_TOKEN"),  # at most `MAX_PATTERN` characters
+    ("kafkalint.syntax.hcl.reader", "_DEEP_NESTING"),  # at most 201 levels from each position
 }
-"""The regular expressions that may be slow, because their callers limit the input's length."""
+"""The regular expressions that may look slow, but whose input or repetitions are limited."""
 
 
 def test_search_is_fast_on_repetitive_input() -> None:
@@ -52,7 +51,6 @@ def test_search_is_fast_on_repetitive_input() -> None:
         for name in MODULES
     }
     everywhere = "\n".join(sources.values())
-    limit = measure_limit()
     slow = []
     for module, source in sources.items():
         for name, value in vars(importlib.import_module(module)).items():
@@ -64,38 +62,39 @@ def test_search_is_fast_on_repetitive_input() -> None:
                 and (module, name) not in BOUNDED
                 and searches.search(source if name.startswith("_") else everywhere)
             ):
-                texts = [text for text in REPEATED if is_slow(value, text, limit)]
+                texts = [text for text in REPEATED if is_slow(value, text)]
                 slow += [f"{module}.{name}: {text!r}" for text in texts]
     assert slow == []
 
 
-@pytest.mark.parametrize(("pattern", "repeated"), [(r"\w+=", "a"), (r"\{\{.*?\}\}", "{{")])
-def test_quadratic_pattern_counts_as_slow(pattern: str, repeated: str) -> None:
-    assert is_slow(re.compile(pattern), repeated, measure_limit())
+@pytest.mark.parametrize(
+    ("pattern", "repeated"), [(r"\w+=", "a"), (r"\{\{.*?\}\}", "{{"), ("^(a|aa)+b", "a")]
+)
+def test_backtracking_pattern_counts_as_slow(pattern: str, repeated: str) -> None:
+    assert is_slow(re.compile(pattern), repeated)
 
 
-def measure_limit() -> float:
-    """Return the time limit for a search: half the CPU seconds that `QUADRATIC` takes now."""
-    return seconds_of(QUADRATIC, "a" * max(LENGTHS)) / 2
+def is_slow(pattern: re.Pattern[Any], repeated: str) -> bool:
+    """Return whether the steps of a search grow faster than the text."""
+
+    def accelerates(count: int) -> bool:
+        short, medium, long = (steps_of(pattern, repeated * count * n) for n in (1, 2, 3))
+        return long - medium > 1.1 * (medium - short)
+
+    try:
+        # A bounded repetition looks quadratic in a text that is shorter than its bound.
+        return all(accelerates(count) for count in (2, 20, 100, 300))
+    except TooManySteps:
+        return True
 
 
-def is_slow(pattern: re.Pattern[Any], repeated: str, limit: float) -> bool:
-    for length in LENGTHS:
-        text = (repeated * length)[:length]
-        whole = text.encode() if isinstance(pattern.pattern, bytes) else text
-        # The load changes during the test, so a suspect is compared with a fresh limit.
-        if seconds_of(pattern, whole) > limit and all(
-            seconds_of(pattern, whole) > measure_limit() for _ in range(3)
-        ):
-            return True
-    return False
-
-
-def seconds_of(pattern: re.Pattern[Any], text: str | bytes) -> float:
-    start = process_time()
-    for _ in pattern.finditer(text):
-        pass
-    return process_time() - start
+def steps_of(pattern: re.Pattern[Any], text: str) -> int:
+    subject: Any = text.encode() if isinstance(pattern.pattern, bytes) else text
+    steps = Steps(limit=1000 * len(text))
+    spans = list(Matcher(pattern, subject, steps.spend).spans())
+    # The count is valid only if the matcher agrees with `re`.
+    assert spans == [found.span() for found in pattern.finditer(subject)], pattern.pattern
+    return steps.count
 
 
 def test_lazy_pattern_behaves_like_a_compiled_pattern() -> None:

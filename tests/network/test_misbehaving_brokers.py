@@ -5,8 +5,7 @@ The brokers are fakes, because real ones do not hang, send garbage or die on dem
 
 import contextlib
 import threading
-import time
-from collections.abc import Callable, Collection
+from collections.abc import Callable
 from copy import copy
 from typing import Any
 
@@ -26,7 +25,7 @@ from fake_cluster import (
     response_class,
     topic,
 )
-from resource_usage import measure_cpu_time
+from resource_usage import limited_steps
 
 from kafkalint.network import cluster_reading, read_only_client
 from kafkalint.network.client import connection_settings
@@ -40,7 +39,7 @@ pytestmark = pytest.mark.conformance
 
 CALL_TIMEOUT = 60.0  # seconds for one request; only a hanging request reaches it
 TOTAL_TIMEOUT = 120.0  # seconds for the whole snapshot
-SLACK = 10  # seconds that a busy machine may take to notice that the time is up
+SHORT_TIMEOUT = 0.5  # seconds for a request that hangs
 
 SNAPSHOT_FIELDS = {
     "DescribeTopicPartitions": "topics",
@@ -53,27 +52,40 @@ SNAPSHOT_FIELDS = {
 """The snapshot field that each Kafka request fills, by request name."""
 
 
-def take_snapshot(cluster: FakeCluster, seconds: float = TOTAL_TIMEOUT) -> Snapshot:
-    hanging = [name for name, handler in cluster.handlers.items() if handler == HANG]
+def take_snapshot(cluster: FakeCluster) -> Snapshot:
     with pytest.MonkeyPatch.context() as patch:
-        if hanging:
-            patch.setattr(
-                read_only_client.Reader, "_exchange", exchange_with_short_timeout(hanging)
-            )
-        return take(Settings(cluster.bootstrap), seconds, CALL_TIMEOUT)
+        patch.setattr(read_only_client.Reader, "_exchange", exchange_with_short_timeout(cluster))
+        return take(Settings(cluster.bootstrap), TOTAL_TIMEOUT, CALL_TIMEOUT)
 
 
-def exchange_with_short_timeout(hanging: Collection[str]) -> Callable[..., Any]:
-    """Return a replacement for `Reader._exchange` that times out `hanging` requests in 0.5 s."""
+def exchange_with_short_timeout(cluster: FakeCluster) -> Callable[..., Any]:
+    """Return a replacement for `Reader._exchange` that gives hanging requests little time."""
     exchange = read_only_client.Reader._exchange
+    broken = {cluster.bootstrap[number - 1] for number in cluster.broken}
 
     def hurried(self: read_only_client.Reader, wire: BrokerConnection, request: Any) -> Any:
         name = type(request).__name__.removesuffix("Request")
+        if cluster.handlers.get(name) != HANG or str(wire.address) not in broken:
+            return exchange(self, wire, request)
         reader = copy(self)
-        reader._call_seconds = 0.5 if name in hanging else self._call_seconds
+        reader._call_seconds = SHORT_TIMEOUT
         return exchange(reader, wire, request)
 
     return hurried
+
+
+@pytest.fixture
+def timeouts(monkeypatch: pytest.MonkeyPatch) -> list[float]:
+    """Return a list that receives the seconds that each request is allowed."""
+    allowed: list[float] = []
+    allow = BrokerConnection.allow
+
+    def record(wire: BrokerConnection, seconds: float) -> None:
+        allowed.append(seconds)
+        allow(wire, seconds)
+
+    monkeypatch.setattr(BrokerConnection, "allow", record)
+    return allowed
 
 
 def failed_calls(snapshot: Snapshot) -> set[tuple[str, str]]:
@@ -106,13 +118,14 @@ def test_bad_response_loses_only_one_fact(
 
 
 @pytest.mark.parametrize("request_name", ["DescribeAcls", "DescribeQuorum", "ListGroups"])
-def test_unanswered_request_loses_only_one_fact(cluster: ClusterFactory, request_name: str) -> None:
-    begun = time.monotonic()
-
+def test_unanswered_request_loses_only_one_fact(
+    cluster: ClusterFactory, timeouts: list[float], request_name: str
+) -> None:
     snapshot = take_snapshot(cluster(handlers={request_name: HANG}))
 
     assert {(r.call, r.kind) for r in snapshot.refusals} == {(request_name, "timeout")}
-    assert time.monotonic() - begun < TOTAL_TIMEOUT
+    assert snapshot.complete
+    assert SHORT_TIMEOUT in timeouts
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
@@ -162,13 +175,11 @@ def test_brokers_are_queried_without_cluster_description(cluster: ClusterFactory
 def test_total_failure_gives_an_error_instead_of_a_report(
     cluster: ClusterFactory, how: str
 ) -> None:
-    begun = time.monotonic()
-
     with pytest.raises(UnreachableCluster, match=r"127\.0\.0\.1:\d+") as raised:
         take_snapshot(cluster(handlers={"Metadata": how}))
 
     assert raised.value.exit_status == 3
-    assert time.monotonic() - begun < TOTAL_TIMEOUT
+    assert str(cluster_reading.LATE) not in str(raised.value)
 
 
 def test_broker_error_text_is_truncated(cluster: ClusterFactory) -> None:
@@ -275,13 +286,12 @@ def test_topic_description_falls_back_for_old_brokers(cluster: ClusterFactory) -
     assert snapshot.refusals == ()
 
 
-def test_collection_respects_its_deadline(cluster: ClusterFactory) -> None:
+def test_collection_respects_its_deadline(cluster: ClusterFactory, timeouts: list[float]) -> None:
     silent = {name: HANG for name in REQUESTS if name not in ("ApiVersions", "Metadata")}
-    begun = time.monotonic()
 
-    snapshot = take_snapshot(cluster(size=2, handlers=silent), seconds=8)
+    snapshot = take(Settings(cluster(size=2, handlers=silent).bootstrap), 8, CALL_TIMEOUT)
 
-    assert time.monotonic() - begun < 8 + cluster_reading.GRACE_SECONDS + SLACK
+    assert max(timeouts) <= 8
     assert snapshot.topics is None
     assert {refusal.kind for refusal in snapshot.refusals} == {"timeout"}
 
@@ -421,11 +431,10 @@ def test_redaction_stays_fast_after_many_authentications(
     refusals = (Refusal("Connect", f"group Xk39fLq2Zr-{n}", "timeout", "") for n in range(5000))
     monkeypatch.setattr(connection_settings, "SENT_CREDENTIALS", ["Xk39fLq2Zr"] * 5000)
 
-    with measure_cpu_time() as spent:
+    with limited_steps(500_000):
         hidden = redact_snapshot(Snapshot(refusals=tuple(refusals)), settings)
 
     assert "Xk39fLq2Zr" not in repr(hidden)
-    assert spent.seconds < 2
 
 
 @pytest.mark.parametrize("password", ["Xk3##a[9fLq2Zr", "changeit-9fLq2Zr"])

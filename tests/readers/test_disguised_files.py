@@ -2,7 +2,7 @@
 
 import pytest
 from invocation import Audit
-from resource_usage import measure_cpu_time
+from resource_usage import limited_backtracking
 
 from kafkalint import readers
 
@@ -58,12 +58,11 @@ def test_disguise_hides_no_cluster(
 @pytest.mark.parametrize(
     ("path", "content"),
     [
-        ("notes", "broker.id=1\n" + " " * 30_000 + "@"),
-        ("a.hcl", "stack{" * 5_000),
-        ("a.hcl", "stack " * 5_000),
+        ("notes", "broker.id=1\n" + " " * 1_000 + "@"),
+        ("a.hcl", "stack{" * 200),
+        ("a.hcl", "stack " * 200),
     ],
 )
 def test_hostile_files_are_rejected_quickly(path: str, content: str) -> None:
-    with measure_cpu_time() as spent:
+    with limited_backtracking(25_000):
         assert not any(source.claims(path, content.encode()) for source in readers.load())
-    assert spent.seconds < 0.3

@@ -12,7 +12,7 @@ import pytest
 from directories import Tree
 from invocation import Audit, Cli
 from reports_with_edits import audit_with_edits
-from resource_usage import measure_cpu_time
+from resource_usage import limited_backtracking, limited_steps
 
 from kafkalint import reporters
 from kafkalint.audit import Inputs, Options
@@ -514,18 +514,16 @@ def test_addresses_images_and_principals_are_not_redacted(text: str) -> None:
 
 @pytest.mark.conformance
 def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
-    with measure_cpu_time() as spent:
+    with limited_backtracking(1_500_000):
         assert not is_secret("some.unknown.thing", "a" * 30_000)
-    assert spent.seconds < 1
 
 
 @pytest.mark.conformance
 def test_many_notices_for_one_file_are_redacted_quickly() -> None:
     services = "".join(f"  s{n}:\n    extends: missing\n" for n in range(1000))
-    with measure_cpu_time() as spent:
+    with limited_steps(20_000_000):
         report = report_with_edits(compose_yml=SERVICE + services)
     assert len(report.notices) == 1000
-    assert spent.seconds < 4
 
 
 def test_a_syntax_error_does_not_repeat_a_password() -> None:

@@ -4,7 +4,8 @@ from typing import Any
 
 import pytest
 from at import explicit
-from resource_usage import measure_cpu_time
+from backtracking import Matcher
+from resource_usage import Steps
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
@@ -97,15 +98,14 @@ def test_patterns_that_are_refused(pattern: str) -> None:
         compile_bounded(pattern)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("pattern", ["a*a*a*b", ".*.*x", "^(a*)b$", "a?a?a?a?a*a*b", "[ab]+c"])
 def test_admitted_patterns_are_fast_on_the_worst_text(pattern: str) -> None:
     admitted = compile_bounded(pattern)
+    # The estimate leaves out a constant factor, and the longest text is too slow to count.
+    steps = Steps(limit=3 * admitted.worst_case(16))
 
-    with measure_cpu_time() as spent:
-        admitted.regex.search("a" * admitted.longest)
-
-    assert spent.seconds < 2
+    assert not list(Matcher(admitted.regex, "a" * 16, steps.spend).spans())
+    assert admitted.worst_case(admitted.longest) <= 20_000_000
 
 
 def test_a_text_that_is_too_long_is_not_matched() -> None:

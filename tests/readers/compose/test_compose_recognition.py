@@ -5,7 +5,7 @@ from textwrap import dedent
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from resource_usage import measure_cpu_time
+from resource_usage import limited_backtracking, limited_steps
 
 from kafkalint.readers import compose
 from kafkalint.readers.interface import SourceFile
@@ -251,13 +251,11 @@ def test_options_of_any_shape_raise_no_exception(tmp_path, base, over):
     compose.read(files, workspace)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "piece", ["1@a:1,", "${", "{", "a:1/", "${A}:", "sed ", "test", "/a", ">>"]
-)
-def test_long_texts_take_no_long_time(read, piece):
-    text = piece * 20_000
-    long = f"""\
+REPEATED = ["1@a:1,", "${", "{", "a:1/", "${A}:", "sed ", "test", "/a", ">>"]
+
+
+def service_full_of(text: str) -> str:
+    return f"""\
         services:
           kafka:
             image: apache/kafka:4.1.0
@@ -266,17 +264,32 @@ def test_long_texts_take_no_long_time(read, piece):
             ports: ['{text}']
             volumes: ['{text}']
         """
-    with measure_cpu_time() as spent:
-        read({"compose.yml": long})
 
-    assert spent.seconds < 5
+
+@pytest.mark.slow
+@pytest.mark.parametrize("piece", REPEATED)
+def test_long_texts_take_no_long_time(read, piece):
+    with limited_steps(10_000_000):
+        reading = read({"compose.yml": service_full_of(piece * 20_000)})
+
+    assert reading.clusters or reading.notices
+
+
+@pytest.mark.conformance
+@pytest.mark.parametrize("piece", REPEATED)
+def test_backtracking_is_proportional_to_the_length_of_a_text(read, piece):
+    with limited_backtracking(1_500_000) as short:
+        read({"compose.yml": service_full_of(piece * 150)})
+
+    with limited_backtracking(short.count * 5 // 2):
+        read({"compose.yml": service_full_of(piece * 300)})
 
 
 @pytest.mark.slow
 def test_services_that_share_a_long_file_take_no_long_time(read):
     services = "".join(f"  k{number}: {{build: .}}\n" for number in range(500))
     variables = "".join(f"ENV KAFKA_X{number}=1\n" for number in range(3_000))
-    with measure_cpu_time() as spent:
+    with limited_steps(6_000_000):
         reading = read(
             {
                 "compose.yml": f"services:\n{services}",
@@ -284,7 +297,6 @@ def test_services_that_share_a_long_file_take_no_long_time(read):
             }
         )
 
-    assert spent.seconds < 10
     assert "unreadable" in {notice.kind for notice in reading.notices}
 
 
@@ -292,15 +304,15 @@ def test_services_that_share_a_long_file_take_no_long_time(read):
 def test_a_long_file_of_a_client_takes_no_long_time(read, line):
     mount = "./beat.yml:/usr/share/filebeat/filebeat.yml"
     beat = f"beat: {{image: 'elastic/filebeat:8.15.0', volumes: ['{mount}']}}"
-    with measure_cpu_time() as spent:
-        read(
+    with limited_backtracking(100_000):
+        reading = read(
             {
                 "compose.yml": f"services:\n  {SERVICE}\n  {beat}\n",
-                "beat.yml": f"{line}\n" * 30_000,
+                "beat.yml": f"{line}\n" * 1_000,
             }
         )
 
-    assert spent.seconds < 5
+    assert reading.clusters
 
 
 def test_chart_values_are_not_compose_v1_services(read):

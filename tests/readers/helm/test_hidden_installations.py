@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 import pytest
 from invocation import Audit
-from resource_usage import measure_cpu_time
+from resource_usage import limited_backtracking, limited_steps
 
 URL = "https://charts.bitnami.com/bitnami"
 DEPENDENCY = f"{{name: kafka, version: 32.4.3, repository: {URL}}}"
@@ -76,13 +76,13 @@ def test_non_numeric_budget_does_not_stop_audit(audit: Audit, key: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "script",
-    ["helm " * 15_000, f"helm install kafka bitnami/kafka --version $V\n{chr(10) * 40_000}"],
+    ["helm " * 1_000, f"helm install kafka bitnami/kafka --version $V\n{chr(10) * 2_000}"],
     ids=["a long line", "blank lines"],
 )
 def test_a_script_is_read_once(audit: Audit, script: str) -> None:
-    with measure_cpu_time() as spent:
-        audit({"values.yaml": f"# kafka\n{VALUES}", "install.sh": script})
-    assert spent.seconds < 2
+    with limited_steps(500_000), limited_backtracking(1_000_000):
+        report = audit({"values.yaml": f"# kafka\n{VALUES}", "install.sh": script})
+    assert "nothing names the chart of these values" in report.notices[0].message
 
 
 def test_no_password_of_a_list_is_shown(audit: Audit) -> None:

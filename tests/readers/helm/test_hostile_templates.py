@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from invocation import audit_files
-from resource_usage import measure_cpu_time
+from resource_usage import limited_steps
 
 from kafkalint.engine.report import Report
 
@@ -54,11 +54,10 @@ def audit_template(template: str) -> Report:
     ids=lambda template: template[:40],
 )
 def test_hostile_templates_are_audited_quickly(template: str) -> None:
-    with measure_cpu_time() as spent:
+    with limited_steps(5_000_000):
         report = audit_template(f"# kafka\n{template}")
 
     assert report.clusters
-    assert spent.seconds < 5
 
 
 def test_recursion_that_helm_allows_hides_no_broker_silently() -> None:

@@ -1,20 +1,22 @@
 """Malicious and malformed files, each with the error that its parser must report.
 
-As a program, it takes the name of a malicious file, parses that file, and prints the CPU seconds,
-the peak memory in megabytes and the error message.
+As a program, it takes the name of a malicious file, parses that file, and prints the peak memory
+in megabytes and the error message.
 """
 
 import sys
 from collections.abc import Callable
 from typing import NamedTuple
 
-from resource_usage import measure_cpu_time, peak_megabytes
+from resource_usage import limited_steps, peak_megabytes
 
 from kafkalint.core.errors import KafkalintError
 from kafkalint.syntax import dockerfile, dotenv, hcl, json, placeholders, properties, yaml
 from kafkalint.syntax.text import Text, decode
 
 type Reader = Callable[[Text], object]
+
+MAX_STEPS = 5_000_000
 
 
 class Broken(NamedTuple):
@@ -242,6 +244,6 @@ def error_message(broken: Broken, data: bytes) -> str:
 if __name__ == "__main__":
     (chosen,) = (broken for broken in HOSTILE if broken.name == sys.argv[1])
     data = chosen.make()
-    with measure_cpu_time() as spent:
+    with limited_steps(MAX_STEPS):
         message = error_message(chosen, data)
-    print(f"{spent.seconds:.2f} {peak_megabytes()} {message}")
+    print(f"{peak_megabytes()} {message}")

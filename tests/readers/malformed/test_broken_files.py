@@ -12,7 +12,6 @@ from gallery import HOSTILE, SMALL, Broken
 
 pytestmark = pytest.mark.conformance
 
-SECONDS = 4.0
 MEGABYTES = 300
 HINTS = ("Skip the file with --exclude", "above its first use", "`terraform fmt`")
 
@@ -28,13 +27,12 @@ def test_a_hostile_file_is_read_or_refused_within_limits(broken: Broken, checkou
     )
 
     assert run.returncode == 0, run.stderr
-    seconds, megabytes, message = run.stdout.split(" ", 2)
+    megabytes, message = run.stdout.split(" ", 1)
     if broken.error_pattern:
         assert re.search(broken.error_pattern, message)
         assert any(hint in message for hint in HINTS)
     else:
         assert message.strip() == ""
-    assert float(seconds) < SECONDS
     assert float(megabytes) < MEGABYTES
 
 

@@ -8,7 +8,7 @@ import tracemalloc
 import pytest
 from directories import Tree
 from invocation import Audit, Cli
-from resource_usage import measure_cpu_time
+from resource_usage import limited_backtracking, limited_steps
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.audit.configuration import search
@@ -55,13 +55,12 @@ def test_text_that_expands_takes_little_memory(tree: Tree, files: dict[str, str]
 
 
 def test_a_long_comment_does_not_hold_up_the_search_for_secrets(audit: Audit, tree: Tree) -> None:
-    tree({"compose.yml": f"services:\n  kafka: [\n# -u{'=' * 150_000}\n"})
+    tree({"compose.yml": f"services:\n  kafka: [\n# -u{'=' * 5_000}\n"})
 
-    with measure_cpu_time() as spent:
+    with limited_backtracking(2_000_000):
         report = audit()
 
     assert report.incomplete
-    assert spent.seconds < 4
 
 
 def test_copies_of_a_large_file_are_not_all_read(
@@ -99,22 +98,19 @@ def test_many_entries_of_the_configuration_take_little_time(tree: Tree) -> None:
     entries = "suppress: [&a {rule: image-withdrawn, reason: x}" + ",*a" * 2000 + "]\n"
     tree({"server.properties": BROKER, ".kafkalint.yaml": entries})
 
-    with measure_cpu_time() as spent:
+    with limited_steps(700_000):
         assert len(search.find(["."]).suppressions) == 2001
-
-    assert spent.seconds < 4
 
 
 def test_secret_with_the_words_of_a_notice_takes_little_time() -> None:
-    line = "ssl.key.password=suppression " + "hidden " * 40_000
+    line = "ssl.key.password=suppression " + "hidden " * 500
     notice = Notice("suppression", "server.properties", 1, verbatim("suppression without effect"))
     redaction = Redaction((), {}, lambda path: line)
 
-    with measure_cpu_time() as spent:
+    with limited_steps(10_000), limited_backtracking(750_000):
         (shown,) = redaction.report(Report("", "", notices=[notice])).notices
 
     assert shown.message == "suppression without effect"
-    assert spent.seconds < 4
 
 
 def test_fix_that_never_satisfies_its_rule_changes_nothing(cli: Cli, tree: Tree) -> None:

@@ -1,14 +1,13 @@
 """Random and hostile Terraform modules are evaluated quickly, to resources or to a notice."""
 
 import tempfile
-import time
 from collections.abc import Iterator
 from contextlib import chdir
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from resource_usage import measure_cpu_time
+from resource_usage import limited_steps
 from terraform_directories import RootModules, read_root_modules
 
 from kafkalint.core.values import Value
@@ -144,15 +143,13 @@ TYPES = [
 @settings(max_examples=250)
 def test_modules_evaluate_to_values(parts: list[str], one: str, other: str, type_: str) -> None:
     first, second, third, number, last = parts
-    started = time.process_time()
-    found = read(
-        {
-            "main.tf": MAIN.format(first, second, third, one.format(number), other.format(last)),
-            "m/main.tf": INNER.format(type_, last),
-        }
-    )
+    files = {
+        "main.tf": MAIN.format(first, second, third, one.format(number), other.format(last)),
+        "m/main.tf": INNER.format(type_, last),
+    }
+    with limited_steps(11_000_000):
+        found = read(files)
 
-    assert time.process_time() - started < 5  # 100 times the usual duration
     assert all("not valid HCL syntax" not in notice for notice in found.notices), found.notices
     for value in values_of(found):
         assert isinstance(value, Value)
@@ -201,10 +198,9 @@ def test_hostile_modules_are_read_soon(name: str, content: str) -> None:
     files = {
         "main.tf": f'resource "aws_msk_cluster" "x" {{\n  {content}\n}}\nlocals {{\n{inside}\n}}\n'
     }
-    with measure_cpu_time() as spent:
+    with limited_steps(11_000_000):
         found = read(files)
 
-    assert spent.seconds < 4
     assert found.stacks or found.notices
 
 
@@ -214,10 +210,9 @@ def test_too_many_module_calls_are_rejected() -> None:
         calls = "".join(f'module "m{k}" {{\n  source = "../kafka{n + 1}"\n}}\n' for k in range(4))
         files[f"kafka{n}/main.tf"] = calls
     files["kafka12/main.tf"] = 'resource "aws_msk_cluster" "x" {}\n'
-    with measure_cpu_time() as spent:
+    with limited_steps(1_000_000):
         found = read(files)
 
-    assert spent.seconds < 4
     assert not found.stacks
     (notice,) = found.notices
     assert notice.startswith(

@@ -8,7 +8,7 @@ import pytest
 from directories import Tree
 from invocation import Audit
 from pod_manifests import VARIABLES, stateful_set
-from resource_usage import measure_cpu_time
+from resource_usage import limited_steps
 
 pytestmark = pytest.mark.conformance
 
@@ -55,9 +55,8 @@ UNSET = "unset a" + " unset a" * 8_000 + " !"
 )
 def test_repetitive_manifests_are_audited_quickly(tree: Tree, audit: Audit, manifest: str) -> None:
     tree({"kafka.yaml": manifest})
-    with measure_cpu_time() as spent:
+    with limited_steps(18_000_000):
         assert audit().clusters
-    assert spent.seconds < 6  # three times what the largest of them takes
 
 
 @pytest.mark.parametrize(
@@ -136,9 +135,8 @@ def test_patches_of_many_workloads_are_audited_quickly(
     kustomization = f"resources: [kafka.yaml]\n{changes}"
     files = {"kafka.yaml": NAMED, "patch.yaml": patch, "kustomization.yaml": kustomization}
     tree(files)
-    with measure_cpu_time() as spent:
+    with limited_steps(30_000_000):
         report = audit()
-    assert spent.seconds < 8  # three times what the largest of them takes
     left_out = [each.path for each in report.notices if "too complex" in each.message]
     assert left_out == ([] if is_known else ["kustomization.yaml"])
     assert bool(report.clusters) is is_known
