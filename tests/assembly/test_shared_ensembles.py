@@ -49,6 +49,7 @@ SEPARATE = {f"{host}/zoo.cfg": ensemble(servers(domain=host)) for host in HOSTS.
 CENTRAL = {"zookeeper/zoo.cfg": ensemble(servers())}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "expected"),
     [

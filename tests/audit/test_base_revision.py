@@ -108,6 +108,7 @@ def follow_advice(message: str) -> None:
 
 
 class TestSparseCheckout:
+    @pytest.mark.slow
     @pytest.mark.parametrize("path", ["deploy", "."])
     def test_comment_passes(self, clone: Clone, path: str) -> None:
         clone(COMMENT, sparse=CONE)
@@ -149,6 +150,7 @@ class TestSparseCheckout:
             "modules/msk/main.tf is outside the sparse checkout" in check_change("deploy").missing
         )
 
+    @pytest.mark.slow
     def test_declared_cluster_outside_it_is_incomplete_if_its_path_is_checked(
         self, clone: Clone
     ) -> None:
@@ -184,6 +186,7 @@ class TestSparseCheckout:
 
 
 class TestPartialClone:
+    @pytest.mark.slow
     @pytest.mark.parametrize("sparse", [(), CONE])
     @pytest.mark.parametrize("option", [BLOBLESS, "--filter=tree:0"])
     def test_comment_passes_once_the_changed_files_are_fetched(
@@ -245,6 +248,7 @@ class TestPartialClone:
         assert f"Git cannot supply {path}" in result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["merge-base", "ls-files", "ls-tree", "cat-file", "diff"])
 def test_timeout_is_reported_as_one(
     clone: Clone, monkeypatch: pytest.MonkeyPatch, command: str

@@ -71,6 +71,7 @@ def unwrapped(result: CommandResult) -> str:
     return " ".join(result.stdout.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "expected"),
     [
@@ -228,6 +229,7 @@ def test_next_commands_select_a_cluster(
 
 
 class TestPullRequest:
+    @pytest.mark.slow
     @pytest.mark.parametrize("is_moved", [False, True])
     def test_demotion_is_unchecked_and_no_removal(
         self, cli: Cli, tree: Tree, is_moved: bool
@@ -254,6 +256,7 @@ class TestPullRequest:
         assert selected["changes"]
         assert selected["changes"] == check_change(cli, "--format=json").json["changes"]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("content", ["", BROKEN])
     @pytest.mark.parametrize(("name", "is_passed"), [("prod", False), ("staging", True)])
     def test_lost_cluster_counts_only_if_selected(

@@ -51,20 +51,24 @@ def check_again(*options):
 class TestDemotion:
     BASE = PRODUCTION | example("msk", "other")
 
+    @pytest.mark.slow
     def test_is_checked_for_production(self, check, settings):
         head = {CONFIGURATION: settings, "prod/kafka.yaml": LOW_MIN_ISR}
         result = check(self.BASE, head, trailer=TRAILER)
         assert result.status == 1
 
+    @pytest.mark.slow
     def test_gets_no_tick(self, check, settings):
         assert "✅" not in check(self.BASE, {CONFIGURATION: settings}).stdout
 
+    @pytest.mark.slow
     def test_needs_the_policy(self, check, settings):
         head = {CONFIGURATION: settings}
         result = check(self.BASE | POLICY, head, "--policy=policy.yaml", trailer=TRAILER)
         assert result.status == 3
         assert "--trailer" not in result.stdout
 
+    @pytest.mark.slow
     def test_passes_with_an_entry_of_the_policy(self, check, settings):
         base = self.BASE | {"policy.yaml": POLICY["policy.yaml"] + RELEASE}
         result = check(base, {CONFIGURATION: settings}, "--policy=policy.yaml")
@@ -85,6 +89,7 @@ def test_move_into_an_excluded_directory_needs_the_policy(tree):
     assert check_again("--policy=policy.yaml").status == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["declaration", "environments"])
 def test_promotion_makes_the_findings_new(check, key):
     base = PRODUCTION | {"prod/kafka.yaml": LOW_MIN_ISR, CONFIGURATION: DEMOTIONS[key]}
@@ -92,6 +97,7 @@ def test_promotion_makes_the_findings_new(check, key):
     assert result.status == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "before", "after"),
     [
@@ -105,6 +111,7 @@ def test_first_declaration_does_not_make_an_override_old(check, path, before, af
     assert check(STACK | {path: before}, {path: after, CONFIGURATION: declaration}).status == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "before", "after"),
     [
@@ -117,6 +124,7 @@ def test_first_declaration_describes_what_the_base_passed(check, path, before, a
     assert check(STACK | {path: before}, {path: after, CONFIGURATION: declaration}).status == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["exclude", "discover"])
 def test_cluster_that_comes_into_the_check_is_checked(check, key):
     base = TestDemotion.BASE | {"prod/kafka.yaml": LOW_MIN_ISR, CONFIGURATION: DEMOTIONS[key]}
@@ -128,6 +136,7 @@ def test_another_cluster_does_not_take_compose_out_of_the_policy(check):
     assert check(base, example("msk", "infra"), "--policy=policy.yaml").status == 3
 
 
+@pytest.mark.slow
 def test_old_entry_for_staging_does_not_reach_a_chosen_cluster(check):
     topic = (
         "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec: {partitions: 1, replicas: 1}\n"
@@ -142,6 +151,7 @@ def test_old_entry_for_staging_does_not_reach_a_chosen_cluster(check):
     assert check(base, {"prod/drafts.yaml": topic}, "--cluster=main").status == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["compose.yml", "tools/docker compose.yaml"])
 def test_offered_declaration_passes_a_new_compose_file(check, path):
     result = check({"README.md": "A shop.\n"}, {path: LAPTOP})

@@ -128,6 +128,7 @@ A key starts with a section number of the Korean guide. A result is (✓✗? mar
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ARCHITECTURES)
 def test_result_by_default_and_for_exactly_the_guide(name: str, tree: Tree) -> None:
     files, by_default, by_guide = ARCHITECTURES[name]

@@ -239,6 +239,7 @@ def test_unreadable_alert_rules_are_no_deployment(tree: Tree, cli: Cli) -> None:
     assert "INCOMPLETE: a part was not checked" in cli("check").stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files", [{"analytics/main.tf": MACHINES}, {}], ids=["machine", "alone"])
 @pytest.mark.parametrize("script", BROKER_SCRIPTS.values(), ids=BROKER_SCRIPTS)
 def test_script_with_its_own_broker_belongs_to_no_other_cluster(

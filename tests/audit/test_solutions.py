@@ -37,6 +37,7 @@ def test_report_that_offers_no_edit_reads_the_deployment_once(cli: Cli, name: st
     assert read.call_count == 1
 
 
+@pytest.mark.slow
 def test_writing_a_report_with_edits_reads_nothing() -> None:
     report = audit_with_edits(["."], Options())
     with mock.patch.object(pipeline, "read") as read:

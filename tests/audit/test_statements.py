@@ -8,6 +8,7 @@ pytestmark = pytest.mark.usefixtures("subdirectory")
 DECLARED = "clusters: {orders: {path: prod/kafka.yaml, environment: production}}\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "key"),
     [

@@ -54,6 +54,7 @@ class TestSubmodule:
 
         return edit_and_record
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("options", [(), ("--suppressions-from=HEAD~1",)])
     def test_harm_is_found(self, bump, options):
         bump({"kafka.yaml": CLUSTER["kafka.yaml"].replace("events", "sales")})
@@ -68,6 +69,7 @@ class TestSubmodule:
         bump({"apply.sh": "kubectl delete -f .\n"})
         assert "changing `prod/apply.sh` does" in comment()[1]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("options", [(), ("--recurse-submodules", "--shallow-submodules")])
     def test_missing_commit_is_not_compared(self, bump, enter, options):
         outer = bump({"README.md": "The cluster.\n"})
@@ -78,6 +80,7 @@ class TestSubmodule:
         run_advice(text)
         assert "✅" in comment()[1]
 
+    @pytest.mark.slow
     def test_outdated_checkout_is_not_compared(self, bump):
         bump({"kafka.yaml": LOW_MIN_ISR})
         git("-C", "prod", "checkout", "HEAD~1")

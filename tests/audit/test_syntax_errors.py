@@ -231,6 +231,7 @@ def statuses(report: Report) -> dict[tuple[str, str], str]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("broken", [with_conflict, with_open_bracket])
 @pytest.mark.parametrize(("files", "path"), USED_FILES)
 def test_broken_file_is_reported_and_decides_nothing(
@@ -250,6 +251,7 @@ def test_broken_file_is_reported_and_decides_nothing(
         assert status in ("unknown", before.get(key, status)), key
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("low_size_limit")
 @pytest.mark.parametrize("spoiled", UNLOADABLE)
 @pytest.mark.parametrize(("files", "path"), LOADED_FILES)

@@ -110,6 +110,7 @@ PASSED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("files", "path", "before", "after"), REVIEWED.values(), ids=REVIEWED)
 def test_edit_needs_a_review(check_change, files, path, before, after):
     result = check_change(files | ({path: before} if before else {}), {path: after})
@@ -118,6 +119,7 @@ def test_edit_needs_a_review(check_change, files, path, before, after):
     assert f"changing `{path}` does" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("files", "path", "before", "after"), PASSED.values(), ids=PASSED)
 def test_edit_keeps_its_tick(check_change, files, path, before, after):
     result = check_change(files | {path: before}, {path: after})

@@ -89,6 +89,7 @@ def strimzi(*selectors: str) -> dict[str, str]:
     return files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deployment", [compose, machines])
 @pytest.mark.parametrize(
     ("further_targets", "expected"),

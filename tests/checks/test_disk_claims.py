@@ -39,6 +39,7 @@ def test_unmatched_pool_is_reported(pool: str, storage: object, selector: str, c
     assert claims in message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pool", "storage", "selectors"),
     [

@@ -57,6 +57,7 @@ services:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "ending"),
     [
@@ -182,6 +183,7 @@ def test_chart_may_get_other_values(tree, files):
     assert monitoring_status().startswith(DOUBT)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "status"),
     [
@@ -243,6 +245,7 @@ TASK = "- copy:\n    content: |\n      [Service]\n"
 SERVICE = f"services: {{lag: {{image: danielqsj/kafka-exporter, command: '{UNSECURED}'}}}}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "status"),
     [

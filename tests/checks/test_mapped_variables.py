@@ -48,6 +48,7 @@ def correct_name(image: str, key: str) -> str:
     return naming.variable_of(family, key, Value(IMAGES[image]))
 
 
+@pytest.mark.slow
 def test_correct_variable_names_produce_no_findings(image: str) -> None:
     names = {correct_name(image, key) for key in keys(image)} - {""}
     assert len(names) > 200

@@ -145,6 +145,7 @@ def test_scrape_job_counts_only_if_it_looks_for_the_pods(tree: Tree, job: str, s
     assert statuses("monitoring") == [status]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kafka_path", ["bus/templates/kafka.yaml", "kafka.yaml"])
 @pytest.mark.parametrize(
     ("template", "status"),

@@ -14,6 +14,7 @@ WITH_LABELS = "- pattern: kafka.(\\w+)<type=(.+), name=(.+), (.+)=(.+)><>Value\n
 SERVER_GAUGES = ALL_GAUGES.replace("\\w+", "server")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "option", "expected"),
     [
@@ -33,6 +34,7 @@ def test_jmx_exporter_must_report_the_metric(rules: str, option: str, expected: 
     assert monitoring_status().startswith(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("exporter", "selector", "is_met"),
     [

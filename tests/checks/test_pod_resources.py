@@ -60,6 +60,7 @@ def stateful_set(*container_fields: str) -> dict[str, str]:
     return {"ledger.yaml": STATEFUL_SET + "".join(lines)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("action", "is_reported"),
     [

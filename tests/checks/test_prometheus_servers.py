@@ -56,6 +56,7 @@ def problems() -> set[str]:
     return {finding.problem.code for finding in report.findings}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule_files", "status"),
     [
@@ -137,6 +138,7 @@ def test_another_program_may_evaluate_the_rules(tree, replacements):
     assert monitoring_status() == MAY_NOT_LOAD
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replacements", "cause"),
     [
@@ -280,6 +282,7 @@ def test_confluent_cloud_needs_a_scrape_job(tree):
     assert monitoring_status() == MAY_NOT_LOAD
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("selector", "expected"),
     [

@@ -129,6 +129,7 @@ def test_majority_of_voters_elects_a_leader_if_everyone_is_allowed() -> None:
     assert not codes_of(vms(ALLOW_EVERYONE, "super.users", node="kafka-2"), ACCESS_RULE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rules", "users", "is_rejected"),
     [
@@ -234,6 +235,7 @@ def voters(
 TOOL = "kafka-topics --bootstrap-server localhost:9092 --list"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "is_stuck"),
     [

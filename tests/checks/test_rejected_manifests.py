@@ -211,6 +211,7 @@ def severity_of_field(files: Mapping[str, str]) -> str:
     return finding.severity.name.lower()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("field", ["jvm_options: {}", "replicas: 3"])
 @pytest.mark.parametrize("tool", TOOLS)
 def test_unknown_field_stops_only_flux(tool: str, field: str) -> None:

@@ -51,6 +51,7 @@ def lockouts(report: Report) -> set[str]:
     return {finding.code for finding in report.active if finding.rule.id == "access-revoked"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lines", "expected"),
     [

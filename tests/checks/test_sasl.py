@@ -231,6 +231,7 @@ TOOLS = "apache/kafka:4.1.0"
 ALTER = "/opt/kafka/bin/kafka-configs.sh --bootstrap-controller controller:9093 --alter"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("image", "command", "is_missing"),
     [

@@ -28,6 +28,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("boundary", "release"), CASES)
 def test_failure_is_reported_exactly_where_kafka_fails(audit: Audit, boundary, release):
     base = TABLE["bases"][boundary.get("base", "combined")]

@@ -38,6 +38,7 @@ def certificate(spec: dict[str, object], namespace: str = "kafka") -> str:
     return yaml.safe_dump(document)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "configuration", "spec", "findings", "unknown"),
     [

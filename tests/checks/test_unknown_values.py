@@ -173,6 +173,7 @@ def claims_about(deployment: str, edits: dict[str, str]) -> set[str]:
     return claims
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("deployment", "old", "new", "value", "claim"),
     [

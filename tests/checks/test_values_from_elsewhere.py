@@ -79,6 +79,7 @@ def assert_needs_value(services: dict[str, Service], value: str, problem: str) -
     assert problem not in audit_compose(services).problems
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kafka", "value", "problem"),
     [
@@ -153,6 +154,7 @@ def test_problem_of_broker_needs_the_value(kafka, value, problem):
     assert_needs_value({"kafka": kafka}, value, problem)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("server", "value", "problem"),
     [
@@ -268,6 +270,7 @@ def test_node_with_only_controller_listeners_is_no_broker():
     assert audit_compose(services).statuses["quorum"] == "not-met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", ["{}.properties", "{}/server.properties"])
 @pytest.mark.parametrize(
     ("last", "clusters"),

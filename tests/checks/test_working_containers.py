@@ -25,6 +25,7 @@ def problems(audit):
     return run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("repository", "starts", "exits", "environment", "code"),
     [
@@ -44,6 +45,7 @@ def test_requirement_of_a_script_holds_from_its_release(
     assert code in problems("image-refuses-to-start", f"{repository}:{exits}", environment)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("image", "target", "exits"),
     [

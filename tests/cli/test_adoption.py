@@ -21,6 +21,7 @@ def unwrapped(text: str) -> str:
 
 
 class TestPassingAlthoughNotReady:
+    @pytest.mark.slow
     @pytest.mark.parametrize("path", ["orders", "."])
     @pytest.mark.parametrize("output", ["text", "markdown", "html"])
     def test_result_names_the_suppression(self, tree: Tree, path: str, output: str) -> None:
@@ -30,6 +31,7 @@ class TestPassingAlthoughNotReady:
 
         assert "; passes because findings are suppressed" in report
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("path", ["orders", "."])
     @pytest.mark.parametrize(
         ("options", "reason"),

@@ -372,6 +372,7 @@ def crash_for_orders(monkeypatch: pytest.MonkeyPatch, module: object, name: str)
     monkeypatch.setattr(module, name, replacement)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("module", "name"),
     [

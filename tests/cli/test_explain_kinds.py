@@ -80,6 +80,7 @@ def test_field_types_have_pages() -> None:
     assert any(line.split() == ["image", "Image"] for line in page)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", kind_page.kinds())
 def test_every_kind_has_a_page_that_keeps_to_its_width(kind: str) -> None:
     page = page_lines(kind)

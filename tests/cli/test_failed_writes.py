@@ -47,6 +47,7 @@ def files_limited_to(size: int) -> Iterator[None]:
             signal.signal(signal.SIGXFSZ, handler)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [

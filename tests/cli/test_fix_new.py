@@ -262,6 +262,7 @@ def test_korean_changes_the_messages_but_not_the_diff(
     assert re.findall(r".*\b(?:[Tt]he|is|are|of|with)\b .*", result.stderr) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ["fix --new --select tls", "explain tls ."])
 def test_compose_beside_production_is_skipped_and_listed(cli: Cli, line: str) -> None:
     result = cli(*line.split(), files={"compose.yml": COMPOSE, "prod/kafka.yaml": STRIMZI})
@@ -272,6 +273,7 @@ def test_compose_beside_production_is_skipped_and_listed(cli: Cli, line: str) ->
         assert "--env production` includes them)\n  compose.yml\n" in output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("other", "option"), [("prod", "--env production"), ("prod", "--env test"), ("staging", "")]
 )

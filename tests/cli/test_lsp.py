@@ -4,6 +4,7 @@ import asyncio
 import sys
 from pathlib import Path
 
+import pytest
 from directories import Tree, git
 from lsprotocol import types
 from pygls.lsp.client import LanguageClient
@@ -86,6 +87,7 @@ async def _session(directory: Path) -> None:
     await editor.stop()
 
 
+@pytest.mark.slow
 def test_editor_shows_findings_explanations_and_fixes(tree: Tree) -> None:
     directory = tree(
         {"server.properties": BROKER.format(isr=2), ".kafkalint.yaml": f"select: [{RULE}]\n"}
@@ -124,6 +126,7 @@ async def _quick_fixes(file: Path, line: int) -> list[str]:
     return [edit.new_text for action in actions for edit in action.edit.changes[item.uri]]
 
 
+@pytest.mark.slow
 def test_topics_that_share_a_variable_have_a_quick_fix(tree: Tree) -> None:
     topics = "".join(
         f'resource "kafka_topic" "{name}" {{\n  name = "{name}"\n  replication_factor = 1\n'
@@ -138,6 +141,7 @@ def test_topics_that_share_a_variable_have_a_quick_fix(tree: Tree) -> None:
     assert lines.count("  replication_factor = 3\n") == 2  # The variable is raised for both.
 
 
+@pytest.mark.slow
 def test_low_violations_in_development_get_no_diagnostic(tree: Tree) -> None:
     directory = tree(
         {

@@ -231,6 +231,7 @@ PLAINTEXT_MSK = MSK.replace("var.encryption", '"PLAINTEXT"')
 TLS_MSK = MSK.replace("var.encryption", '"TLS"')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("configuration", "selection"),
     [("{}", "orders"), ("clusters: {eu: {path: orders}}", "--cluster eu")],

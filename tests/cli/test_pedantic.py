@@ -29,6 +29,7 @@ def deployment(tree: Tree) -> None:
     tree({"server.properties": BROKER})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "configuration", "expected"),
     [

@@ -95,6 +95,7 @@ def test_command_clears_its_progress_before_the_output(
     assert output.endswith("\n")
 
 
+@pytest.mark.slow
 def test_verifying_edits_is_a_step(monkeypatch: pytest.MonkeyPatch, checkout: Path) -> None:
     terminal = capture_stderr(monkeypatch)
 
@@ -103,6 +104,7 @@ def test_verifying_edits_is_a_step(monkeypatch: pytest.MonkeyPatch, checkout: Pa
     assert "\rkafkalint: verifying the edits" in terminal.getvalue()
 
 
+@pytest.mark.slow
 def test_new_cluster_and_its_step_are_shown(
     monkeypatch: pytest.MonkeyPatch, checkout: Path
 ) -> None:

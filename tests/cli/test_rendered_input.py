@@ -153,6 +153,7 @@ class TestFormats:
         assert not addresses(report, "secret-in-plaintext")
         assert "secret-in-plaintext" in {entry["rule"] for entry in report["undecided"]}
 
+    @pytest.mark.slow
     def test_piped_compose_project_needs_its_env_file_only_for_variables(self) -> None:
         rendered = "services: {kafka: {image: apache/kafka:4.1.1, environment: {A: $$B}}}\n"
         assert json_report("-", stdin=rendered)["notices"] == []

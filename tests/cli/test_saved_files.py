@@ -103,6 +103,7 @@ def test_init_writes_hangul(cli) -> None:
     assert '"운영 서버' in Path(".kafkalint.yaml").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("word", ["True", "TRUE", "False", "FALSE"])
 def test_capitalised_booleans(cli, word) -> None:
     def findings(value: str) -> list[object]:

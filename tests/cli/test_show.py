@@ -228,6 +228,7 @@ def test_secret_of_ansible_is_hidden_within_a_longer_value():
     assert settings("--key=super.users") == [("super.users", "hidden", None)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "values", "is_listed"),
     [
@@ -276,6 +277,7 @@ def test_many_topics_fold_unless_all_are_asked_for():
     assert "fine-7" in run_cli("show", "topics", "--full").stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ko"])
 @pytest.mark.parametrize("view", ["topics", "settings", "diff"])
 def test_table_fits_the_terminal(view, language, monkeypatch):

@@ -98,6 +98,7 @@ def printed(cluster):
     return "\n".join(line for edit in cluster["edits"] for line in (edit["text"], *edit["set"]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("brokers", "controllers", "phase", "step", "status"),
     [

@@ -52,6 +52,7 @@ def test_honest_text_is_unchanged(text: str) -> None:
     assert visible(text) == text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", reporters.FORMATS)
 def test_no_report_holds_control_characters_of_a_file(audit: Audit, name: str) -> None:
     escaped = '"k' + "".join(f"\\U{ord(letter):08X}" for letter in HOSTILE) + '"'

@@ -211,6 +211,7 @@ def test_no_key_is_defined_twice() -> None:
     assert [key.value for key, _ in root.value] == list(templates())
 
 
+@pytest.mark.slow
 def test_calls_pass_exactly_the_placeholders(uses: list[Use]) -> None:
     for keys, names in uses:
         assert {name for key in keys for name in placeholders(templates()[key]["en"])} == names, (

@@ -35,6 +35,7 @@ def count_reads(monkeypatch: pytest.MonkeyPatch) -> CountReads:
     return count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["terraform_resources", "strimzi_documents"])
 def test_more_topics_need_no_more_reviews(count_reads: CountReads, shape: str) -> None:
     counts = []
@@ -93,6 +94,7 @@ def test_problem_that_one_topic_loses_is_still_new_for_another() -> None:
     assert "would cause topic-segment-retention-mismatch/segment-large" in words
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("configuration", ["{}", "clusters: {shop: {path: .}}"])
 def test_hint_for_a_large_cluster_needs_no_trial(
     count_reads: CountReads, configuration: str
@@ -103,6 +105,7 @@ def test_hint_for_a_large_cluster_needs_no_trial(
     assert "kafkalint fix --new" in run_cli("check").stdout
 
 
+@pytest.mark.slow
 def test_overlays_of_one_base_are_verified_together(count_reads: CountReads) -> None:
     counts = []
     for size in (2, 4):

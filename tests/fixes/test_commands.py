@@ -428,6 +428,7 @@ def test_advice_has_no_command_of_which_a_part_is_hidden() -> None:
     assert "reboot" not in finding.fix
 
 
+@pytest.mark.slow
 def test_commands_for_very_many_topics_are_counted() -> None:
     overrides = {"min.insync.replicas": {"value": "1", "source": "DYNAMIC_TOPIC_CONFIG"}}
     partition = {"id": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}

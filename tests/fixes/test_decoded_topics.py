@@ -44,6 +44,7 @@ MERGED = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "topics",
     [

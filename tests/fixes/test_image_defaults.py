@@ -74,6 +74,7 @@ def test_runbook_begins_with_the_defaults(tree: Tree, cli: Cli) -> None:
     assert output.index(ROLES) < output.index("SECURE://")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lines", "advertised"),
     [

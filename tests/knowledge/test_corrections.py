@@ -51,6 +51,7 @@ def test_a_comment_behind_a_value() -> None:
 KEYS = ("num.partitions", "log.retention.ms", "log.segment.bytes", "ssl.client.auth")
 
 
+@pytest.mark.slow
 @given(
     st.sampled_from((*KEYS, "auto.create.topics.enable", "log.cleanup.policy")),
     st.text(max_size=90) | st.from_regex(r"[0-9._, ]{1,30} ?[a-zA-Z#;]{0,3}", fullmatch=True),

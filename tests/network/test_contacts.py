@@ -329,6 +329,7 @@ class TestAdvice:
         assert "reissue its certificate for localhost" in raised.value.remedy
 
 
+@pytest.mark.slow
 def test_checking_files_opens_no_connection(
     checkout: Path, contacted: set[Address], cli: Cli
 ) -> None:

@@ -179,6 +179,7 @@ def test_well_configured_cluster_has_no_serious_findings() -> None:
     assert not found.incomplete
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("actions", "is_enabled", "is_silent"),
     [(["on-call"], True, False), (["on-call"], False, True), ([], True, True)],
@@ -356,6 +357,7 @@ def test_policy_covers_all_requests_and_is_read_only() -> None:
     assert all(verb.startswith(("List", "Describe", "Get", "Connect")) for verb in verbs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "omitted", [(), ("listeners", "advertised.listeners", "min.insync.replicas")]
 )
@@ -391,6 +393,7 @@ def statuses(found: Report) -> dict[str, str]:
     return {name: row.status for name, row in found.checklist_of(found.clusters[0]).items()}
 
 
+@pytest.mark.slow
 def test_msk_option_can_be_combined_with_files(monkeypatch: pytest.MonkeyPatch, cli: Cli) -> None:
     session = account(provisioned(), DescribeAlarms={"MetricAlarms": []})
     monkeypatch.setattr(running_cluster, "Session", lambda *_, **__: session)
@@ -521,6 +524,7 @@ def with_configs(text: str) -> FakeAccount:
     return with_topic({**topic, "Configs": b64encode(text.encode()).decode()})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("operation", "requirement"),
     [("ListTopics", "replication"), ("DescribeTopic", "min-isr"), ("GetClusterPolicy", "acls")],

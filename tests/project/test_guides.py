@@ -39,6 +39,7 @@ def test_readme_reaches_ready(cli: Cli, name: str, checkout: Path) -> None:
     assert cli("check", "--require-ready").status == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "guide", ["compose", "server-properties", "terraform", "pulumi", "kubernetes"]
 )
@@ -73,6 +74,7 @@ def test_show_guide_shows_the_real_tables(
     assert_current(page, current, update)
 
 
+@pytest.mark.slow
 def test_adoption_guide_ends_with_a_passing_check(cli: Cli, checkout: Path, update: bool) -> None:
     page = checkout / "docs/guides/existing-repository.md"
 

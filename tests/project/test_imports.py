@@ -4,9 +4,12 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 CLIENTS = {"kafka", "confluent_kafka", "boto3", "botocore", "aws_msk_iam_sasl_signer"}
 PROGRAM = """\
 import sys
+import pytest
 from kafkalint.cli import run
 status = run(sys.argv[1:])
 print(*sys.modules, file=sys.stderr)
@@ -20,6 +23,7 @@ def imported_modules(checkout: Path, *arguments: str) -> set[str]:
     return set(result.stderr.split())
 
 
+@pytest.mark.slow
 def test_check_imports_no_kafka_or_aws_client(checkout: Path) -> None:
     modules = imported_modules(checkout, "check", "examples", "--fail-on=never")
 
@@ -34,6 +38,7 @@ def test_help_imports_neither_a_command_nor_the_model(checkout: Path) -> None:
     assert modules.isdisjoint({"kafkalint.cli.check", "kafkalint.model"})
 
 
+@pytest.mark.slow
 def test_compose_file_without_commands_imports_no_script_evaluator(checkout: Path) -> None:
     modules = imported_modules(checkout, "check", "examples/webshop/compose.yml", "--fail-on=never")
 

@@ -72,6 +72,7 @@ def test_picture_shows_the_real_report(
     assert picture.read_text(encoding="utf-8") == svg
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", ["vms", "ec2", "msk", "strimzi"])
 def test_example_is_ready_and_has_no_problems(example: str, checkout: Path, cli: Cli) -> None:
     path = str(checkout / "examples" / example)
@@ -90,6 +91,7 @@ def test_readme_is_short(name: str, checkout: Path) -> None:
     assert len(words) <= MAX_WORDS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", READMES)
 def test_first_command_shows_one_checklist_on_a_screen_and_succeeds(
     name: str, checkout: Path, cli: Cli, monkeypatch: pytest.MonkeyPatch

@@ -4,6 +4,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from directories import Tree
 
 from kafkalint.core.record import Record
@@ -48,6 +49,7 @@ def trace(checkout: Path) -> str:
     return subprocess.run(command, capture_output=True, encoding="utf-8", check=True).stdout
 
 
+@pytest.mark.slow
 def test_values_have_origins_and_makers_but_no_secrets(tree: Tree, checkout: Path) -> None:
     tree({"compose.yml": COMPOSE, "main.tf": TERRAFORM})
 
@@ -61,6 +63,7 @@ def test_values_have_origins_and_makers_but_no_secrets(tree: Tree, checkout: Pat
     assert "tr0ub4dor" not in output
 
 
+@pytest.mark.slow
 def test_release_has_its_reader_and_the_command_that_selects_it(tree: Tree, checkout: Path) -> None:
     tree(
         {

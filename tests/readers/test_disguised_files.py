@@ -31,6 +31,7 @@ Resources:
 TERRAFORM = 'resource "aws_msk_cluster" "orders" {\n  cluster_name = "orders"\n}\n'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "content", "plain", "disguise"),
     [

@@ -58,6 +58,7 @@ def scraping(*jobs: tuple[str, str]) -> dict[str, str]:
     return {"rules.yml": RULES, "prometheus.yml": text}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("job", "targets", "status"),
     [

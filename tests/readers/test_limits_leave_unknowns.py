@@ -40,6 +40,7 @@ def test_instances_beyond_the_limit(tree: Tree) -> None:
     assert unmet_requirements() == DURABILITY_UNKNOWN
 
 
+@pytest.mark.slow
 def test_provisioner_beyond_the_budget(tree: Tree) -> None:
     expensive = "[for a in range(1000) : [for b in range(1000) : [for c in range(100) : c]]]"
     resource = f"""
@@ -64,6 +65,7 @@ def test_last_command_of_a_long_chain(tree: Tree, replicas: int, expected: dict[
     assert unmet_requirements() == expected
 
 
+@pytest.mark.slow
 def test_command_beyond_the_limit_of_calls(tree: Tree) -> None:
     numbers = " ".join(map(str, range(900)))
     loop = f"for n in {numbers}; do\nfor m in {numbers}; do {CREATE}-$n-$m; done\ndone\n"

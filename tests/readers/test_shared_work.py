@@ -109,6 +109,7 @@ def test_executable_is_no_script(audit, tree) -> None:
     assert "tool" not in after.used_paths
 
 
+@pytest.mark.slow
 def test_long_script_keeps_the_commands_that_name_a_tool(audit) -> None:
     create = "kafka-topics.sh --bootstrap-server kafka-1:9092 --create --topic a"
     script = "minikube status\n" + "helper --run\n" * 11_000 + f"{create} --replication-factor 1\n"
@@ -129,6 +130,7 @@ def test_hash_in_a_long_string_hides_no_command(audit) -> None:
     assert report.checklist_of(cluster)["replication"].status.value != "met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("helper", "earlier"),
     [

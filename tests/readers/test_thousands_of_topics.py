@@ -133,6 +133,7 @@ def test_the_limit_on_instances_grows_with_each_kind_of_file(
     assert reports_last_topic(report)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "message"),
     [
@@ -216,6 +217,7 @@ def test_topics_beyond_a_limit_leave_the_cluster_of_another_module_unknown(audit
     assert len(report.notices) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("module", [topic("count = 900"), MANIFEST], ids=["provider", "manifest"])
 def test_terraform_beyond_a_limit_leaves_a_strimzi_cluster_unknown(
     audit: Audit, module: str

@@ -61,6 +61,7 @@ def check_edit(text: str, *arguments: str, message: str = "Change") -> tuple[str
     return Path("comment.md").read_text(encoding="utf-8"), " ".join(last_lines.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "arguments", "words"),
     [
@@ -76,6 +77,7 @@ def test_harm_that_passes_is_a_warning(text: str, arguments: list[str], words: s
     assert f"WARNING: this change {words}" in conclusion
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "arguments", "words"),
     [

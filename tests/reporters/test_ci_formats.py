@@ -153,6 +153,7 @@ class TestJunit:
         (error,) = ElementTree.fromstring(render(report(), "junit")).iter("error")
         assert error.get("message") == "is not UTF-8 text"
 
+    @pytest.mark.slow
     @given(st.text())
     def test_any_text_is_valid_xml(self, text: str) -> None:
         finding = report().findings[0]._replace(message=text)

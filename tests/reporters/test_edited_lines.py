@@ -45,6 +45,7 @@ CHECK = ("check", "--env=production", "--select=unclean-leader-election-enabled"
 each_file = pytest.mark.parametrize("files", FILES.values(), ids=FILES)
 
 
+@pytest.mark.slow
 @each_file
 @pytest.mark.parametrize("option", ["--full", "--format=html"])
 def test_page_shows_only_the_changed_setting(cli: Cli, files: dict[str, str], option: str) -> None:

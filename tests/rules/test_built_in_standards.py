@@ -42,6 +42,7 @@ def validator() -> Draft202012Validator:
     return Draft202012Validator(schema)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", catalogue.built_in(), ids=lambda rule: rule.id)
 def test_built_in_rule_is_complete(rule: Rule, validator: Draft202012Validator) -> None:
     validator.validate(rule.prose)

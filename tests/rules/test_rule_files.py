@@ -40,11 +40,13 @@ def test_rule_passes_its_example(rule: Rule, example: Example) -> None:
     assert examples.mismatches(rule, example) == []
 
 
+@pytest.mark.slow
 @each_rule()
 def test_rule_fits_the_schema(rule: Rule) -> None:
     checked_yaml.validate(rule.path, source(rule), "rule")
 
 
+@pytest.mark.slow
 @each_rule()
 def test_expressions_fit_the_model(rule: Rule) -> None:
     rule_validation.validate(rule)
@@ -71,6 +73,7 @@ def test_rules_that_it_yields_to_exist(rule: Rule) -> None:
     assert set(rule.yields_to) <= {other.id for other in RULES} - {rule.id}
 
 
+@pytest.mark.slow
 @each_rule()
 def test_partial_parsing_agrees_with_the_whole_file(rule: Rule) -> None:
     whole = checked_yaml.load_mapping(rule.path, source(rule))

@@ -134,6 +134,7 @@ def test_every_short_fix_begins_with_a_verb_or_its_condition(rule: Rule) -> None
     assert [text for text in short_fixes(rule) if " " not in text or not is_instruction(text)] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ko"])
 def test_every_short_fix_marks_its_code(rule: Rule, language: str) -> None:
     def has_bare_code(text: str) -> bool:
@@ -148,6 +149,7 @@ def test_every_korean_short_fix_is_a_sentence(rule: Rule) -> None:
     assert [text for text in fixes if not text.rstrip(".").endswith(("니다", "시오", "세요"))] == []
 
 
+@pytest.mark.slow
 def test_korean_is_complete_and_keeps_the_values(rule: Rule) -> None:
     if "ko" not in rule.prose:
         pytest.skip("Korean is optional: the rule is reported in English")
@@ -157,6 +159,7 @@ def test_korean_is_complete_and_keeps_the_values(rule: Rule) -> None:
         assert placeholders(korean[path]) == placeholders(english), path
 
 
+@pytest.mark.slow
 def test_expressions_contain_no_wording(rule: Rule) -> None:
     problems = [rule.problem(code) for code in rule.codes]
     expressions = [

@@ -43,6 +43,7 @@ def assert_all_accepted(result: CommandResult) -> None:
     assert [notice for notice in result.json["notices"] if notice["kind"] == "suppression"] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("platform", PLATFORMS)
 def test_baseline_still_accepts_its_findings(cli: Cli, platform: str) -> None:
     shutil.copytree(DEPLOYMENTS / platform, ".", dirs_exist_ok=True)
@@ -51,6 +52,7 @@ def test_baseline_still_accepts_its_findings(cli: Cli, platform: str) -> None:
     assert_all_accepted(cli("check", "--env", "production", "--pedantic", *WITH_BASELINE))
 
 
+@pytest.mark.slow
 def test_configuration_from_init_still_declares_its_clusters(cli: Cli) -> None:
     for platform in PLATFORMS:
         shutil.copytree(DEPLOYMENTS / platform, platform)
@@ -69,6 +71,7 @@ def stored_entries() -> list[dict[str, str]]:
     return entries
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deployment", REGROUPED)
 @pytest.mark.parametrize("release", ["0.1.0", "0.2.0"])
 def test_baseline_holds_however_clusters_are_grouped(

@@ -58,6 +58,7 @@ def test_everything_is_read_as_python_reads_it(
         assert python_json.loads(written) == plain(scalar)
 
 
+@pytest.mark.slow
 @given(st.text(alphabet='{}[]",:0 1e-.tru\\n', max_size=12))
 def test_rejects_same_input_as_python(content: str) -> None:
     try:

@@ -173,6 +173,7 @@ def test_placeholders_are_part_of_the_text(content: str) -> None:
     assert found is None or (found and found in content)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("character", string.punctuation)
 def test_no_run_of_one_character_is_slow_or_fatal(character: str) -> None:
     content = character * 20_000

@@ -74,6 +74,7 @@ def effects(result: ChangeResult) -> set[str]:
     return {effect for effect, _ in result.effects}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["inline", "mounted", "job"])
 @pytest.mark.parametrize(
     ("command", "expected"),
@@ -104,6 +105,7 @@ def test_command_may_delete_records(check_change: CheckChange, commands: tuple[s
     assert "deletes-data" in effects(check_change(inline(*BASE), inline(*BASE, *commands)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -129,6 +131,7 @@ def test_other_command_needs_a_review(check_change: CheckChange, command: str) -
     assert "SECOND" not in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "commands",
     [
@@ -141,6 +144,7 @@ def test_additions_are_safe(check_change: CheckChange, commands: tuple[str, ...]
     assert not effects(check_change(inline(*BASE), inline(*BASE, *commands)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "head",
     [

@@ -35,6 +35,7 @@ def is_unchecked(result: ChangeResult) -> bool:
     return "only for variables that were not checked" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "expression",
     [
@@ -56,6 +57,7 @@ def test_edit_of_an_unselected_value(check_change: CheckChange, expression: str)
     assert "6000" not in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("expression", "old", "new"),
     [
@@ -89,6 +91,7 @@ def test_branch_that_another_deployment_selects_has_its_real_effect(
     assert [effect for effect, _ in result.effects] == ["refused"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "edited", ["100", CONDITIONAL.replace("3000", "100"), CONDITIONAL.replace("prod", "live")]
 )
@@ -127,6 +130,7 @@ CLUSTER = """\
 LOOKUP = "!FindInMap [Sizes, !Ref Stage, Bus]"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("size", "old", "new", "expected"),
     [

@@ -27,6 +27,7 @@ PLAINTEXT = "\nlisteners: {client: {protocol: PLAINTEXT}}"
 HIDDEN = "values.yaml, missing.yaml"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head", "outcome"),
     [

@@ -52,6 +52,7 @@ def test_canonical_id(text: str, expected: str) -> None:
     assert canonical_id(text) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -80,6 +81,7 @@ def test_advice_has_the_stored_id(check_change: CheckChange, cluster_id: str) ->
     assert f"`{WRITTEN}`" not in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "after",
     [

@@ -28,6 +28,7 @@ def loss(result: ChangeResult) -> str:
     return "none"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -51,6 +52,7 @@ def test_variable_wins_over_the_name_and_the_name_over_the_directory(
     assert loss(check_change(files(*before), files(*after))) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -81,6 +83,7 @@ def long_syntax(subpath: str = "", target: str = "/data") -> str:
 BOUND = "{driver_opts: {type: none, o: bind, device: /srv/kafka}}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("volume", ["", BOUND])
 @pytest.mark.parametrize(
     ("before", "after", "expected"),

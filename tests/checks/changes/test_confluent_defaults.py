@@ -19,6 +19,7 @@ def config(key: str, value: int) -> str:
     return f'config = {{ "{key}" = "{value}" }}'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stack", [EXTERNAL, DESCRIBED], ids=["external", "described"])
 @pytest.mark.parametrize(
     ("before", "after", "expected"),

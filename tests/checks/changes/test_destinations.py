@@ -63,6 +63,7 @@ def data_loss(result: ChangeResult) -> str:
     ids=["namespace", "server"],
 )
 class TestNewDestination:
+    @pytest.mark.slow
     def test_application(
         self, check_change: CheckChange, name: str, destination: str, message: str
     ) -> None:
@@ -83,6 +84,7 @@ class TestNewDestination:
         assert message in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "source"),
     [
@@ -107,6 +109,7 @@ def test_manifest_that_drops_its_namespace_gets_that_of_the_destination(
     assert data_loss(check_change(IN_NAMESPACE | application(destination), PLAIN)) == loss
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "loss"),
     [
@@ -161,9 +164,11 @@ class TestPatchedApplication:
             f"patches: [{{target: {{kind: Application}}, patch: '{patch}'}}]\n",
         }
 
+    @pytest.mark.slow
     def test_patch_moves_the_cluster(self, check_change: CheckChange, name: str) -> None:
         assert data_loss(check_change(self.files(name, "a"), self.files(name, "b"))) == "certain"
 
+    @pytest.mark.slow
     def test_overridden_destination_moves_nothing(
         self, check_change: CheckChange, name: str
     ) -> None:

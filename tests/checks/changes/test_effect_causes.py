@@ -49,6 +49,7 @@ def added_voters(
     return change["possible"], str(change["message"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "values", "is_static"),
     [
@@ -75,6 +76,7 @@ def test_new_minority_only_changes_the_voters(check_change: CheckChange) -> None
     assert added_voters(check_change, "31.5.0", before=3) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "expected"),
     [

@@ -32,6 +32,7 @@ def nodes(path: str = "HOST/server.properties") -> dict[str, str]:
     return {path.replace("HOST", f"kafka-{id}"): SETTINGS.format(id=id) for id in (1, 2, 3)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "playbook", "source"),
     [
@@ -51,6 +52,7 @@ def test_play_without_serial_restarts_all_nodes(
     assert [effect for effect, _ in result.effects] == ["unchecked"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "old", "new", "is_safe"),
     [

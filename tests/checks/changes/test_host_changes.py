@@ -202,6 +202,7 @@ HARMLESS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("edit", HARMFUL)
 def test_harmful_edit_needs_a_review(check_change: CheckChange, edit: str) -> None:
     result = check_change(*HARMFUL[edit])
@@ -209,6 +210,7 @@ def test_harmful_edit_needs_a_review(check_change: CheckChange, edit: str) -> No
     assert any(edit in str(change["message"]) for change in result.changes), result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("edit", HARMLESS)
 def test_harmless_edit_needs_no_review(check_change: CheckChange, edit: str) -> None:
     result = check_change(*HARMLESS[edit])

@@ -56,6 +56,7 @@ def step(check_change: CheckChange, before: str, after: str) -> ChangeResult:
     return check_change({"prod/main.tf": before}, {"prod/main.tf": after})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("trigger", "old", "new", "expected"),
     [
@@ -83,6 +84,7 @@ def test_trigger_of_a_cluster(
     assert effects(result).removesuffix(" unchecked") == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("value", "expected"), [("first", ""), ("second", "deletes-data")])
 @pytest.mark.parametrize("resource", ["cluster", "topic"])
 def test_added_trigger_fires_only_with_an_edit(
@@ -123,6 +125,7 @@ def test_possible_replacement_shows_each_argument_with_its_line(check_change: Ch
     assert re.findall(r"'line': (\d+)", str(change["locations"]))[0] == "17"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("others", ["", STACK], ids=["alone", "with a cluster"])
 @pytest.mark.parametrize("remaining", ['"views"', ""])
 @pytest.mark.parametrize(
@@ -168,6 +171,7 @@ RENAME = {'"settings"': '"tuned"'}
 READDRESS = {'configuration" "orders"': 'configuration" "new"', "ration.orders": "ration.new"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("resource", "lifecycle", "edits", "expected"),
     [
@@ -203,6 +207,7 @@ def locked(version: str) -> str:
     return f'provider "registry.terraform.io/hashicorp/aws" {{\n  version = "{version}"\n}}\n'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "before", "after", "expected"),
     [
@@ -223,6 +228,7 @@ def test_constraint_of_a_provider(
     assert effects(result) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [

@@ -33,6 +33,7 @@ def test_changed_setting_is_compared(check_change: CheckChange) -> None:
     assert "from /var/lib/kafka to /srv/kafka" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("head", [moved(terraform()), terraform(count="2"), renamed("")])
 def test_removed_or_moved_machine_loses_its_data(
     check_change: CheckChange, head: dict[str, str]
@@ -49,6 +50,7 @@ def test_moved_block_keeps_the_machines(check_change: CheckChange) -> None:
     assert check_change(terraform(), renamed(block)).effects == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rest", "is_possible"), [("", False), (VOLUME, True), (UNKNOWN_OWNER, True)]
 )

@@ -280,6 +280,7 @@ OPERATOR_CHANGES = {
 type Platform = Callable[[Nodes], dict[str, str]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NODE_CHANGES)
 def test_change_in_compose(check_change: CheckChange, name: str) -> None:
     base, head, outcome = NODE_CHANGES[name]
@@ -287,6 +288,7 @@ def test_change_in_compose(check_change: CheckChange, name: str) -> None:
     assert_outcome(change(check_change, compose(base), compose(head)), outcome)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["6", "7 with 3", "retiring before 6"])
 def test_change_in_property_files(check_change: CheckChange, name: str) -> None:
     base, head, outcome = NODE_CHANGES[name]
@@ -294,6 +296,7 @@ def test_change_in_property_files(check_change: CheckChange, name: str) -> None:
     assert_outcome(change(check_change, property_files(base), property_files(head)), outcome)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", OPERATOR_CHANGES)
 def test_change_on_strimzi_or_msk(check_change: CheckChange, name: str) -> None:
     base, head, outcome = OPERATOR_CHANGES[name]
@@ -320,6 +323,7 @@ def test_unread_controllers_leave_only_kafka_4_unchecked(
     assert ("not every controller was read" in result.comment) == is_listed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("platform", [compose, property_files])
 @pytest.mark.parametrize("head", [WAITING, HYBRID._replace(has_zookeeper=False)])
 def test_controllers_need_new_ids(

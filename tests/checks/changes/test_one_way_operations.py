@@ -36,6 +36,7 @@ def to_review(result) -> str:
     return "".join(messages).partition("cannot tell what ")[2].partition(" does")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "old", "new", "expected"),
     [
@@ -93,6 +94,7 @@ def test_last_monitor_is_removed(check_change):
     assert to_review(result) == "removing `PodMonitor events` (scrape target)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("budget", "is_allowed"),
     [
@@ -118,6 +120,7 @@ spec: {{{budget}, selector: {{matchLabels: {{strimzi.io/cluster: events}}}}}}
     assert to_review(result) == ("" if is_allowed else "adding `PodDisruptionBudget brokers`")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "is_deleted"),
     [("Prune=false", False), ("Validate=false, Prune=confirm", False), ("Validate=false", True)],
@@ -180,6 +183,7 @@ provider "kafka" {{
     return {"prod/main.tf": cluster, "prod/topics.tf": topics}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("added", "closed"),
     [

@@ -48,6 +48,7 @@ def deletions(result: ChangeResult) -> list[str]:
     return [subject for effect, subject in result.effects if effect == "deletes-data"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -82,6 +83,7 @@ def test_topic_that_is_no_longer_applied_is_deleted(
     assert "topic-deleted-or-resized" in result.new_rules
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -114,6 +116,7 @@ def test_filter_that_is_not_evaluated_deletes_nothing(check_change: CheckChange)
     assert not deletions(check_change(FLAT | application(), application("exclude: '[!k]*'")))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -131,6 +134,7 @@ def test_other_departure_or_arrival_is_unchecked(
     assert "bus/topics/payments.yaml" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -148,6 +152,7 @@ def test_cluster_that_is_no_longer_applied_is_removed(
     assert "cluster-removed" in check_change(base, head).new_rules
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("tree")
 @pytest.mark.parametrize("file", ["rules.yaml", "monitor.yaml"])
 @pytest.mark.parametrize(

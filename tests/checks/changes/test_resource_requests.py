@@ -65,6 +65,7 @@ def effects(check_change: CheckChange, files: dict[str, str], old: str, new: str
     return {effect for effect, _ in check_change(base, head).effects}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files", [CHART, *({"kafka.yaml": text} for text in (STATEFUL_SET, CFK, KOPERATOR))]
 )
@@ -74,6 +75,7 @@ def test_request_above_its_limit_is_refused(
     assert effects(check_change, files, VALID, TOO_MUCH) == {"refused"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "effect"),
     [

@@ -155,6 +155,7 @@ spec: {chartRef: {kind: OCIRepository, name: operator}}
 READ_ORDERS = "      - {resource: {type: topic, name: orders}, operations: [Read]}\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "edits"),
     [
@@ -179,6 +180,7 @@ def test_edit_of_a_strimzi_cluster(review: Review, old: str, new: str, edits: st
     assert review(STRIMZI, old, new) == edits
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "edits"),
     [
@@ -205,6 +207,7 @@ def test_edit_around_a_strimzi_cluster(review: Review, old: str, new: str, edits
     assert review(STRIMZI, old, new) == edits
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [("web:2.0.0", "web:1.0.0"), ("port: 8080", "port: 80"), ("www.example", "shop.example")],
@@ -271,6 +274,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {tier: data, app: redis}}}
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "edits"),
     [
@@ -361,6 +365,7 @@ provider "aws" { region = "eu-west-1" }
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "edits"),
     [
@@ -520,6 +525,7 @@ services:
     assert edits == "lowering KAFKA_HEAP_OPTS (connect)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("deploy", "edits"),
     [

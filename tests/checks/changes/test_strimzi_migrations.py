@@ -49,6 +49,7 @@ def with_operator(release: str) -> dict[str, str]:
     return {"prod/kafka.yaml": IN_V1.replace("OPERATOR", release)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "storage", "expected"),
     [

@@ -106,6 +106,7 @@ def check_stack(check_change: CheckChange, base: str, head: str) -> ChangeResult
     return check_change({"prod/main.tf": base}, {"prod/main.tf": head})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -183,6 +184,7 @@ def test_protected_topic_cannot_get_another_cluster(check_change: CheckChange) -
     assert result.effects == [("refused", "topic orders")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -318,6 +320,7 @@ def test_topic_that_moves_to_a_namesake_cluster_is_deleted(check_change: CheckCh
     assert effects(result) == DELETED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kafka", [KAFKA, "# The cluster is defined elsewhere.\n"])
 @pytest.mark.parametrize(("listed", "expected"), [("", DELETED), (", orders.yaml", [])])
 def test_topic_in_a_new_file_is_pruned_unless_it_is_listed(

@@ -26,6 +26,7 @@ spec: {partitions: 3, replicas: 3}
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head", "effect"),
     [

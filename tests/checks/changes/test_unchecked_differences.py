@@ -89,6 +89,7 @@ def flux(name: str, path: str = "bus", options: str = "prune: true") -> str:
 class TestKeys:
     FILES: Mapping[str, str] = {"compose": COMPOSE, "kafka": KAFKA, "release": RELEASE}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("file", "old", "new", "names"),
         [
@@ -128,6 +129,7 @@ class TestKeys:
         assert unchecked(result) == names
         assert ("passed, no known harm found" in result.comment) is (not names)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("file", "old", "new", "is_unchecked"),
         [
@@ -252,6 +254,7 @@ class TestPruning:
         assert result.status == 0
         return [effect for effect, _ in result.effects]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("options", "effect"),
         [
@@ -267,6 +270,7 @@ class TestPruning:
         head = {"flux/bus.yaml": flux("events", options=options)}
         assert self.effects(check_change(base | overlay("kafka.yaml"), head))[0] == effect
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("old", "new", "effect"),
         [
@@ -300,6 +304,7 @@ class TestPruning:
             base, {"flux/bus.yaml": "", "flux/events.yaml": flux("bus")}
         ).effects
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("labels", "effect"),
         [("", "deletes-data"), ("kustomize.toolkit.fluxcd.io/prune: disabled", "unchecked")],
@@ -312,6 +317,7 @@ class TestPruning:
         result = check_change(base | overlay("ns.yaml", "kafka.yaml"), overlay("kafka.yaml"))
         assert self.effects(result) == [effect]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("automated", "option", "effect"),
         [
@@ -331,6 +337,7 @@ class TestPruning:
 
         assert self.effects(check_change(base, {"bus/ns.yaml": ""})) == [effect]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("site", "effects"), [("east", ["deletes-data"]), ("west", [])])
     def test_namespace_of_another_kustomization(
         self, check_change: CheckChange, cluster: str, site: str, effects: list[str]
@@ -423,6 +430,7 @@ OPERATOR_RELEASES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files", OPERATOR_RELEASES.values(), ids=OPERATOR_RELEASES)
 def test_values_of_the_operator_are_compared(
     check_change: CheckChange, files: dict[str, str]
@@ -455,6 +463,7 @@ resource "aws_vpc_security_group_ingress_rule" "office" {
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "edits"),
     [
@@ -492,6 +501,7 @@ resource "confluent_api_key" "team" {{
 }}
 """
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("old", "new", "names"),
         [

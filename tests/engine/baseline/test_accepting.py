@@ -259,6 +259,7 @@ class TestSeveralClusters:
         tree({"msk/main.tf": MODULE})
         git("init", "-q")
 
+    @pytest.mark.slow
     def test_init_keeps_accepted_findings_and_fingerprints(self, tree: Tree, cli: Cli) -> None:
         tree({"msk/eu.tfvars": "brokers = 3\n", "msk/us.tfvars": "brokers = 2\n"})
         tree({"prod/compose.yml": compose({"kafka1": frozenset(BAD_SETTINGS)}, ["kafka1"])})
@@ -310,6 +311,7 @@ class TestSeveralClusters:
         assert stale_notices("envs/us") == []
         assert {finding["cluster"].partition("#")[0] for finding in new_findings()} == {"envs/us"}
 
+    @pytest.mark.slow
     def test_entries_do_not_accept_another_declaration_of_the_path(
         self, tree: Tree, cli: Cli
     ) -> None:

@@ -132,6 +132,7 @@ def accept(request: pytest.FixtureRequest) -> Callable[..., None]:
     return write
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_entry_of_an_input_that_is_not_given_is_kept(
     tree: Tree,
@@ -153,6 +154,7 @@ def test_entry_of_an_input_that_is_not_given_is_kept(
     assert all(entry in entries(case.rule) for entry in before)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "fix", "options"),
     [
@@ -180,6 +182,7 @@ def test_entry_is_removed_by_a_run_with_its_input(
     assert entries(case.rule) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "text", "old", "new", "rule"),
     [
@@ -201,6 +204,7 @@ def test_fix_that_no_input_can_undo_is_removed(
     assert entries(rule) == []
 
 
+@pytest.mark.slow
 def test_input_that_hides_a_finding_does_not_fix_it(
     tree: Tree, accept: Callable[..., None], update: Update
 ) -> None:
@@ -212,6 +216,7 @@ def test_input_that_hides_a_finding_does_not_fix_it(
     assert entries(REPLICAS)
 
 
+@pytest.mark.slow
 def test_entry_of_two_runs_stays_until_both_have_fixed_it(tree: Tree, update: Update) -> None:
     tree({"compose.yml": COMPOSE, "given/eu": "COPIES=1", "given/us": "COPIES=1"})
     for region in ("eu", "us"):
@@ -287,6 +292,7 @@ class TestPartialCheckout:
 
         assert self.places() == ["away/stack/main.tf", "away/topic.yaml"]
 
+    @pytest.mark.slow
     def test_deleted_file_is_still_recognized(self, tree: Tree, update: Update) -> None:
         shutil.rmtree("here")
         tree({"copy/main.tf": STACK})

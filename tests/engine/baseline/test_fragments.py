@@ -44,6 +44,7 @@ def new_rules(*arguments: str) -> set[str]:
     return {finding["rule"] for finding in findings if finding["new"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("deployment", "path"), PARTS)
 def test_part_has_no_new_finding(deployment: str, path: str) -> None:
     shutil.copytree(DEPLOYMENTS / deployment, ".", dirs_exist_ok=True)
@@ -52,6 +53,7 @@ def test_part_has_no_new_finding(deployment: str, path: str) -> None:
     assert new_rules(path) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("deployment", "arguments"),
     [
@@ -80,6 +82,7 @@ def test_editor_accepts_the_findings_of_the_cluster_and_no_others(tree: Tree) ->
     assert [finding.rule.id for finding in report.active] == ["log-dirs-in-tmp"]
 
 
+@pytest.mark.slow
 def test_standard_input_stands_for_its_file(tree: Tree) -> None:
     tree(HOSTS)
     run_cli(*CHECK, "--write-baseline", FILE)

@@ -71,6 +71,7 @@ def stacks(tree: Tree) -> None:
 
 @pytest.mark.usefixtures("stacks")
 class TestScope:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("arguments", "configuration", "kept"),
         [
@@ -98,6 +99,7 @@ class TestScope:
 
         assert topics() == kept
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("arguments", ["a", "--cluster a", "--select tls"])
     def test_kept_entries_match_after_the_clusters_are_named(
         self, tree: Tree, update: Update, arguments: str
@@ -109,6 +111,7 @@ class TestScope:
         assert topics() == ["a", "b"]
         assert new_rules() == set()
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("arguments", ["", "a", "--select tls"])
     def test_kept_entries_match_after_a_rename(self, update: Update, arguments: str) -> None:
         Path("b").rename("c")
@@ -144,6 +147,7 @@ class TestScope:
 
         assert "b" in topics()
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("arguments", "kept"),
         [("", ["a"]), ("a", ["a", "b"]), ("--cluster a", ["a", "b"]), ("--exclude b/", ["a", "b"])],
@@ -180,6 +184,7 @@ class TestScope:
         assert topics() == ["a", "b"]
 
 
+@pytest.mark.slow
 def test_pedantic_rule_that_did_not_run_keeps_its_entries(tree: Tree, update: Update) -> None:
     tree({"server.properties": BROKER + "offsets.retention.minutes=60\n"})
     run_cli("check", *WRITE)
@@ -192,6 +197,7 @@ def test_pedantic_rule_that_did_not_run_keeps_its_entries(tree: Tree, update: Up
     assert entries() == pedantic != ordinary
 
 
+@pytest.mark.slow
 def test_piped_input_is_no_deleted_file(tree: Tree, update: Update) -> None:
     manifest = (
         "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n"
@@ -217,6 +223,7 @@ def test_given_inputs_decide_nothing_for_other_environments(tree: Tree, update: 
     assert new_rules() == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arguments", ["--exclude cluster/", "topics", "--exclude vm/1.properties"])
 def test_finding_that_needs_an_unread_file_is_not_fixed(
     tree: Tree, update: Update, arguments: str

@@ -121,6 +121,7 @@ def test_comment_lists_the_subjects_of_new_findings() -> None:
     assert all(f"- topic new{name}\n" in row for name in TOPICS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("accepted", "status", "kind"), [(["east"], 3, "unreadable"), (["east", "west"], 0, "compared")]
 )

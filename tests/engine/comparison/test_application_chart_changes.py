@@ -11,6 +11,7 @@ def test_pull_request_that_switches_tls_off_fails(check_change: CheckChange) -> 
     assert "client-listener-plaintext" in result.new_rules
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["1.0.0", "1.1.0"])
 @pytest.mark.parametrize(
     "changes",

@@ -56,6 +56,7 @@ def pin(tool: str, name: str, version: str, directory: str = "east") -> dict[str
 @pytest.mark.parametrize("name", ["bus", pytest.param("kafka-cluster", marks=pytest.mark.slow)])
 @pytest.mark.parametrize("tool", PINS)
 class TestPinnedChart:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "edit",
         [{}, {"charts/bus/values.yaml": "replicas: 3\nteam: shop\n"}],
@@ -68,6 +69,7 @@ class TestPinnedChart:
         result = check_change(base, chart_yaml(name, "1.1.0") | edit)
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
+    @pytest.mark.slow
     def test_new_version_with_a_new_problem(
         self, check_change: CheckChange, tool: str, name: str
     ) -> None:
@@ -79,6 +81,7 @@ class TestPinnedChart:
         assert result.status == 1 or "this edit was not checked" in result.comment
         assert "authorizer-missing" not in result.new_rules
 
+    @pytest.mark.slow
     def test_raised_pin(self, check_change: CheckChange, tool: str, name: str) -> None:
         result = check_change(
             chart(name, "1.1.0") | pin(tool, name, "1.0.0"), pin(tool, name, "1.1.0")
@@ -86,6 +89,7 @@ class TestPinnedChart:
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
         assert "this edit was not checked" in result.comment
 
+    @pytest.mark.slow
     def test_one_of_two_pins_is_raised_with_the_chart(
         self, check_change: CheckChange, tool: str, name: str
     ) -> None:
@@ -93,11 +97,13 @@ class TestPinnedChart:
         result = check_change(base, chart_yaml(name, "1.1.0") | pin(tool, name, "1.1.0"))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
+    @pytest.mark.slow
     def test_second_pin_is_raised(self, check_change: CheckChange, tool: str, name: str) -> None:
         base = chart(name, "1.1.0") | pin(tool, name, "1.1.0") | pin(tool, name, "1.0.0", "west")
         result = check_change(base, pin(tool, name, "1.1.0", "west"))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
+    @pytest.mark.slow
     def test_added_release_has_new_findings(
         self, check_change: CheckChange, tool: str, name: str
     ) -> None:
@@ -105,6 +111,7 @@ class TestPinnedChart:
         result = check_change(base, pin(tool, name, "1.1.0", "west"))
         assert "authorizer-missing" in result.new_rules
 
+    @pytest.mark.slow
     def test_removed_release_deletes_data(
         self, check_change: CheckChange, tool: str, name: str
     ) -> None:
@@ -142,6 +149,7 @@ class TestUmbrellaWithOtherValues:
         description = pin("umbrella", "queue", "^1.2.0")["charts/east/Chart.yaml"]
         return {"shop/Chart.yaml": description, "shop/values.yaml": values}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("in_chart", "in_umbrella"), [(3, 1), (1, 3)])
     def test_findings_of_the_chart_stay_old(
         self, check_change: CheckChange, in_chart: int, in_umbrella: int

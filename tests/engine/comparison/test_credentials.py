@@ -71,6 +71,7 @@ EDITS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("before", "after", "expected"), EDITS.values(), ids=EDITS)
 def test_edited_setting(
     check_change: CheckChange, before: str, after: str, expected: set[str]
@@ -93,6 +94,7 @@ def test_added_node_inherits_only_the_passwords_of_its_peers(
     assert (PLAINTEXT in result.new_rules) is is_new
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("before", [SHOP, f"{GUESSABLE} {SHOP}"])
 def test_no_report_has_a_password(tree: Tree, before: str) -> None:
     formats = ("text", "json", "markdown", "html", "sarif", "junit", "gitlab", "github")

@@ -89,6 +89,7 @@ STATEMENTS = ("s3:GetObject", "kafka-cluster:*")
 RULES = (ingress(22, 22, "10.0.0.0/8"), ingress(0, 65535))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -152,6 +153,7 @@ def test_other_condition_for_a_cluster_is_unchecked(check_change: CheckChange) -
     assert [effect for effect, _ in result.effects] == ["unchecked"]
 
 
+@pytest.mark.slow
 def test_second_service_with_the_same_setting_is_new(check_change: CheckChange) -> None:
     services = [*brokers("bus"), CONNECT.format(name="search")]
 

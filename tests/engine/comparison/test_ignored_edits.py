@@ -73,6 +73,7 @@ def test_image_of_machines_is_reported_once(check_change: CheckChange) -> None:
     assert check_change(base, head).comment.count("the edit of ami will not be applied") == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("ignored", "old", "new"),
     [("[tags]", "100", "500"), (SIZE, "=8", "=16"), (SIZE, "100", "50 * 2")],

@@ -117,6 +117,7 @@ resource "kafka_topic" "all" {
         quoted = ", ".join(f'"{name}"' for name in names)
         return {"prod/main.tf": self.TOPICS.replace("NAMES", quoted)}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("when", "require", "added", "is_new"),
         [
@@ -240,6 +241,7 @@ def test_wider_suppression_accepts_even_an_inherited_finding(check_change: Check
     assert "with an accepted finding" in check_change(base, head).comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("published", "added", "is_new"),
     [

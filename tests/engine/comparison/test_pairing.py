@@ -148,6 +148,7 @@ KAFKA_PROVIDER = 'provider "kafka" { bootstrap_servers = ["kafka.example.com:909
 TOPICS = TOPIC.replace("NAME", "orders") + TOPIC.replace("NAME", "refunds")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("caller", ["bus/examples/basic", "prod"])
 @pytest.mark.parametrize(
     ("module", "provider", "var_files"),

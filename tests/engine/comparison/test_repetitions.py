@@ -25,6 +25,7 @@ spec: {partitions: 3, replicas: 1, config: {min.insync.replicas: MIN_ISR}}
 REPEATS = "an addition that repeats an existing problem"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("brokers", "min_isr", "status"), [("1", "1", 0), ("1", "2", 1), ("2", "1", 1), ("3", "1", 1)]
 )
@@ -41,6 +42,7 @@ def test_added_topic_with_one_replica(
         assert "adds topic refunds" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("authentication", "kind", "status"),
     [
@@ -89,6 +91,7 @@ def test_site_called_base_is_no_layer_of_the_other_sites(check_change: CheckChan
     assert "values-prod" not in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old_host", "host", "status"),
     [

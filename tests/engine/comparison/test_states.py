@@ -93,6 +93,7 @@ COMPONENT = {
 
 
 class TestNotDeployed:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "layout",
         [
@@ -134,6 +135,7 @@ class TestNotDeployed:
         )
         assert (result.status, result.effects) == (0, [])
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "layout",
         [
@@ -220,6 +222,7 @@ class TestNotDeployed:
 
 
 class TestRefused:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("before", "after"),
         [
@@ -273,6 +276,7 @@ class TestRefused:
         }
         assert "restarts" in effect_kinds(check_change({"kafka.yaml": KAFKA}, head))
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("before", "after", "expected"),
         [
@@ -334,6 +338,7 @@ def scaled(platform: str, count: int, old: str = "", new: str = "") -> dict[str,
 
 
 class TestStopped:
+    @pytest.mark.slow
     @pytest.mark.parametrize("platform", SCALABLE)
     def test_stopping_the_brokers_only_stops_clients(
         self, check_change: CheckChange, platform: str
@@ -346,6 +351,7 @@ class TestStopped:
         base, head = (scaled("Compose", count, "volumes:", "x-volumes:") for count in (1, 0))
         assert effect_kinds(check_change(base, head)) == {"stops-clients", "deletes-data"}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("platform", SCALABLE)
     def test_starting_again_has_no_new_findings(
         self, check_change: CheckChange, platform: str
@@ -431,6 +437,7 @@ class TestPublishedChartWithKafkaDependency:
         result = check_change(self.base(), {"charts/bus/Chart.yaml": self.RAISED})
         assert (result.status, result.new_rules) == (0, set())
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "edit",
         [

@@ -62,6 +62,7 @@ def test_entry_counts_where_every_field_matches(scope: str, accepted: set[str]) 
     assert {row["cluster"] for row in rows if row["kind"] == "entry"} == accepted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entry", "comment"),
     [("subject: topic orders", ""), ("", f"# kafkalint: ignore[{RULE}] only test data")],
@@ -77,6 +78,7 @@ def test_old_suppression_does_not_reach_production(entry: str, comment: str) -> 
     assert check_change({}).status == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scope", ["cluster: [live, trial]", "environment: [prod, staging]"])
 def test_old_entry_that_names_the_cluster_reaches_it(scope: str) -> None:
     commit_base(SELECTION, repository(scope))

@@ -115,6 +115,7 @@ def test_pasted_entries_pass_the_pull_request_and_the_check_after_its_merge(
     assert repository.failures() == old_failures
 
 
+@pytest.mark.slow
 def test_entry_joins_existing_ones_and_accepts_nothing_in_another_cluster(
     repository: Repository,
 ) -> None:
@@ -182,6 +183,7 @@ def test_trailer_accepts_no_finding(repository: Repository) -> None:
     assert "findings are accepted in files" in comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("trusted", ["--suppressions-from=base", "--suppressions-from="])
 def test_only_an_entry_of_the_base_accepts_an_effect(repository: Repository, trusted: str) -> None:
     entry = {CONFIGURATION: "suppress:\n  - {rule: changes, reason: the topic is unused}\n"}
@@ -259,6 +261,7 @@ COMMENT = "# kafkalint: ignore[tls] it is internal\n"
 WEST = KAFKA.replace("REGION", "west")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "is_wider"),
     [

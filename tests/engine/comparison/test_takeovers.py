@@ -180,6 +180,7 @@ SEPARATE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TAKEOVERS)
 def test_takeover_is_a_possible_harm_to_production(check_change: CheckChange, name: str) -> None:
     result = check_change(*TAKEOVERS[name])
@@ -190,6 +191,7 @@ def test_takeover_is_a_possible_harm_to_production(check_change: CheckChange, na
     assert "### ⚠️ kafkalint: this change may" in result.comment or result.new_rules
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SEPARATE)
 def test_separate_deployment_is_no_takeover(check_change: CheckChange, name: str) -> None:
     result = check_change(*SEPARATE[name])

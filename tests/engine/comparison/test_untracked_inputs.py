@@ -26,6 +26,7 @@ FETCHED = {
 MOVED = "moved {\n  from = module.old_kafka\n  to = module.kafka\n}\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "effects", "status"),
     [

@@ -298,6 +298,7 @@ SUPPLIED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SUPPLIED)
 def test_finding_points_at_the_input_and_its_advice_resolves_it(name: str, tree: Tree) -> None:
     supplied = SUPPLIED[name]

@@ -190,6 +190,7 @@ def all_cases() -> Iterator[object]:
                 yield pytest.param(requirement, case, platform, marks=marks)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("requirement", "case", "platform"), list(all_cases()))
 def test_status(cli: Cli, requirement: str, case: str, platform: str) -> None:
     spec, expected, _ = TABLE[requirement][case]

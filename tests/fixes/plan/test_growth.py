@@ -29,6 +29,7 @@ def values(step: str, key: str) -> list[str]:
     return re.findall(rf"(?m)^{key}=(.*)", step)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("brokers", "roles"),
     [

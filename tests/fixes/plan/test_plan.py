@@ -124,6 +124,7 @@ def test_min_isr_is_not_raised_without_a_spare_replica() -> None:
     assert f"{MIN_ISR}=2" not in readme
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cordon", "is_cordoned"), [("*", True), ("/a,/b", True), ("/a", False), ("", False)]
 )
@@ -196,6 +197,7 @@ def test_copies_fit_on_the_disks() -> None:
     assert "| about 60.0 GiB | about 21 min |" in readme
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("domain", "advice"),
     [
@@ -411,6 +413,7 @@ def test_replicas_in_one_rack_need_no_restart() -> None:
     assert not [title for title in steps if title.startswith("Restart")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("level", "observers", "position", "advice"),
     [
@@ -471,6 +474,7 @@ def test_first_zookeeper_plan_gives_new_brokers_no_rack_and_mentions_the_ensembl
     assert "`dataDir`" in readme
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("address", "is_certain"), [("k1,k2", True), ("k1", False), ("localhost", False)]
 )

@@ -106,6 +106,7 @@ def test_one_audit_verifies_a_step_of_all_clusters(
     assert {len(call.args[1].contents) for call in audit.call_args_list} == {0, 3}
 
 
+@pytest.mark.slow
 def test_step_that_breaks_one_cluster_is_kept_for_the_others(tree: Tree, fix: Fix) -> None:
     _write_clusters(tree, "east", "north", "west")
 
@@ -127,6 +128,7 @@ def test_clusters_that_create_the_same_file_get_one_each(tree: Tree, fix: Fix) -
     assert sorted(map(str, Path().glob("notes*"))) == ["notes-2.txt", "notes.txt"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stage", ["checking", "linking"])
 def test_running_out_of_memory_writes_nothing(
     fix: Fix, monkeypatch: pytest.MonkeyPatch, stage: str

@@ -298,6 +298,7 @@ def test_written_alerts_fire_only_in_an_outage(
         assert {*prometheus_alerts.firing(series, tmp_path, *alerts)} == {is_outage}
 
 
+@pytest.mark.slow
 def test_only_rules_are_written_among_the_rules() -> None:
     files = {f"brokers/{name}": text for name, text in VMS.items()}
     files |= {"rules/mq.yml": RULES, ".kafkalint.yaml": "alerts: [rules]"}
@@ -308,6 +309,7 @@ def test_only_rules_are_written_among_the_rules() -> None:
     assert load("brokers/prometheus.yml")["rule_files"] == ["../rules/mq.yml"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("networks", ["[[data]]", "[{data: {}}]", "[null]", "data", "7"])
 def test_networks_that_are_no_names_are_explained(cli: Cli, networks: str) -> None:
     compose = COMPOSE.replace("networks: [data]", f"networks: {networks}")

@@ -149,6 +149,7 @@ def test_compose_commands_select_the_files(files: dict[str, str], options: str) 
             assert command.startswith((f"{options}up", f"{options}exec"))
 
 
+@pytest.mark.slow
 def test_compose_is_secured_only_on_request() -> None:
     files = {"compose.yml": project() + APPLICATIONS, "gates.env": "BUS=ferry3:9092\n"}
 
@@ -382,6 +383,7 @@ def test_what_does_not_work_comes_before_monitoring() -> None:
     assert "[latest-without-zookeeper]" in first_step
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "is_listed"),
     [
@@ -401,6 +403,7 @@ def test_zookeeper_with_an_unknown_image_needs_a_volume(
     assert ("A volume for ZooKeeper's data in keeper" in printed) == is_listed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("task", "is_secured"),
     [
@@ -434,6 +437,7 @@ def test_file_that_a_playbook_installs_is_not_secured(
     assert (path in result.stderr) != is_secured
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", ["--select=monitoring", "--new"])
 @pytest.mark.parametrize(
     "inputs", ["var-files: [root/%s.tfvars]", "variables: {stage: %s}"], ids=["file", "inline"]

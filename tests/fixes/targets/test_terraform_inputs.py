@@ -44,6 +44,7 @@ FORWARDING = VARIABLE + call("open = var.open")
 NESTED = {"prod/main.tf": call("open = true", "platform"), "platform/main.tf": FORWARDING}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "edited"),
     [
@@ -124,6 +125,7 @@ DATABASE = 'resource "aws_db_instance" "old" { count = %s ? 1 : 0 }\n'
 FLAGS = call("open = local.flags.open") + "locals { flags = { open = true, old = true } }\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [

@@ -107,6 +107,7 @@ DEPLOYMENTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DEPLOYMENTS)
 def test_edits_suit_small_values_of_unknown_inputs(name: str) -> None:
     before = serious_problems_with_small_values(name, DEPLOYMENTS[name])

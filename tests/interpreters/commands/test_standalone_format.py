@@ -67,6 +67,7 @@ def user_data(command):
     return terraform(script=SCRIPT.replace("\nEOF\n", f"\nEOF\n{command}\n"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deployment", [compose, stateful_set, init_container, ansible])
 @pytest.mark.parametrize(
     ("command", "status"),
@@ -81,6 +82,7 @@ def test_command_that_all_controllers_share(deployment, command, status):
     assert statuses_of(deployment(command))["quorum"] == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "status"),
     [
@@ -107,6 +109,7 @@ def with_static_voters(files):
     return files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "status"),
     [

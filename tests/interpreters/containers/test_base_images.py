@@ -24,6 +24,7 @@ services:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("images", IMAGES.values(), ids=IMAGES)
 def test_broker_on_each_known_image_is_audited_without_a_crash(
     tree: Tree, images: list[str]

@@ -72,6 +72,7 @@ def prepared(script: str, server: str, directory: str) -> str:
     return script.replace("VAR", NAME).replace("RUN", server).replace("DIR", directory)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("script", [*KNOWN, *UNKNOWN])
 def test_server_gets_the_variable(audit: Audit, script: str) -> None:
     command = prepared(script, "/etc/confluent/docker/run", "/custom")

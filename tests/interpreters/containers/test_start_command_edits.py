@@ -72,6 +72,7 @@ def test_edit_of_a_start_command(edit, status):
     assert statuses_of(files)["min-isr"].startswith(status)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("edit", "status"), EDITS)
 def test_edit_of_an_init_container(edit, status):
     manifest = stateful_set(f"{COPY}\n{edit}", START)
@@ -111,6 +112,7 @@ def with_template(command: str, in_init: bool) -> dict[str, str]:
     return {"kafka.yaml": yaml.safe_dump_all([workload, seed])}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("in_init", [False, True])
 @pytest.mark.parametrize(
     ("command", "replication", "min_isr"),
@@ -150,6 +152,7 @@ LOW = "./low:/etc/other/config"
 RELATIVE = "config/server.properties"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "status"),
     [
@@ -180,6 +183,7 @@ def test_file_below_the_working_directory(audit, files, status):
     assert report.checklist_of(cluster)["min-isr"].status.value == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("container", [{"image": "acme/kafka:4.1.1"}, {"workingDir": "/"}])
 @pytest.mark.parametrize(("edit", "status"), EDITS)
 def test_edit_of_an_init_container_for_a_relative_path(edit, status, container):

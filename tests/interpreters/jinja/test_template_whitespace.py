@@ -94,6 +94,7 @@ def settings_of(node: Node) -> dict[str, str | None]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("project", [{}, INVENTORY], ids=["role", "inventory"])
 @pytest.mark.parametrize("name", SAMPLES)
 def test_template_has_the_settings_that_ansible_writes(name: str, project: dict[str, str]) -> None:

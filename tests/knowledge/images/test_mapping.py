@@ -125,6 +125,7 @@ def test_every_setting_has_a_variable_in_every_version(name: str) -> None:
         assert nameless <= KEYS_WITHOUT_VARIABLE.get(name, set()), version
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BROKERS)
 def test_a_variable_sets_its_key_and_no_other(name: str) -> None:
     image = family(name)
@@ -148,6 +149,7 @@ From Kafka 4.2, Debezium turns the quorum's voters into bootstrap servers.
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BROKERS)
 def test_container_variables_map_to_kafka_settings(name: str) -> None:
     """Each variable's value must reach the generated configuration under the expected key."""

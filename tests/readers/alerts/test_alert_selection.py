@@ -224,6 +224,7 @@ def test_datadog_monitor_in_json(tree: Tree, fields: str, expected: str) -> None
     assert monitoring_status().startswith(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("neighbour", [TOPIC_ELSEWHERE, KAFKA], ids=["topics", "clusters"])
 def test_alerts_count_for_the_cluster_in_their_directory_among_many(
     tree: Tree, neighbour: str

@@ -46,6 +46,7 @@ def restarting_playbooks(cluster):
     return [service.name for service in services if service.host_setup.parallel_hosts]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [
@@ -62,6 +63,7 @@ def test_play_restarts_all_brokers(read, files):
     assert restarting_playbooks(read(files)) == ["rollout.yml"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [
@@ -138,6 +140,7 @@ def test_unit_that_a_loop_installs_counts(read, item):
     assert "-Xmx5g" in [option.data for option in cluster.nodes[0].jvm_options]
 
 
+@pytest.mark.slow
 def test_loops_of_unrelated_templates_leave_the_budget_to_the_brokers(tree):
     unrelated = "- template: {src: '{{ item.a }}.ini.j2', dest: '/etc/{{ item.a }}.ini'}\n"
     unrelated += "  loop: '{{ sites }}'\n"
@@ -172,6 +175,7 @@ def test_unit_that_is_only_started_stays_down_after_a_reboot(read, tasks):
     assert read({TASKS: tasks}).nodes[0].starts_at_boot.is_false
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [

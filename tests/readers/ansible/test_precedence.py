@@ -101,6 +101,7 @@ def test_inventory_that_no_play_selects_gets_a_notice(tree):
     assert notice.path in HOSTS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("value", "expression"),
     [

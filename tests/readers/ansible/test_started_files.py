@@ -70,6 +70,7 @@ class TestZooKeeper:
     ) -> None:
         assert zookeeper_hosts(audit, zookeeper_project(connect, has_ensemble=True)) == hosts
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("task", "hosts"),
         [
@@ -131,6 +132,7 @@ def starting(name: str) -> str:
 
 
 class TestFormatting:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("task", "services"),
         [
@@ -220,6 +222,7 @@ def container_project(task: str) -> dict[str, str]:
 
 @pytest.mark.usefixtures("tree")
 class TestContainers:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("task", "storage"),
         [

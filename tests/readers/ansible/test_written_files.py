@@ -115,6 +115,7 @@ def unknown_keys(node: Node) -> set[str]:
     return {key for key, value in node.settings.items() if value.is_unknown}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", EDITS)
 def test_file_has_the_settings_that_ansible_writes(name: str) -> None:
     tasks, changes = EDITS[name]

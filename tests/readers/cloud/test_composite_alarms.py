@@ -36,6 +36,7 @@ def outcome(files: dict[str, str]) -> str:
     return "unknown" if report.undecided else "notifies"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "more", "expected"),
     [

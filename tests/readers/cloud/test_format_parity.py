@@ -128,6 +128,7 @@ def _subject(name: str) -> str:
     return name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_deployment_has_expected_findings(deployment: str) -> None:
     actual = {(rule, severity) for rule, severity, _ in findings(deployment, "terraform")}
@@ -143,6 +144,7 @@ def test_secured_deployment_only_lacks_a_policy_for_its_scaling_target() -> None
     assert "msk-storage-autoscaling-missing" in {rule for rule, _, _ in found}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", [form for form in FORMS if form != "terraform"])
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_every_form_gives_the_same_findings(deployment: str, form: str) -> None:

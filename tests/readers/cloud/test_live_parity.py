@@ -207,6 +207,7 @@ def test_aws_gives_the_same_findings_as_terraform(deployment: str) -> None:
     assert actual == wanted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_undecided_checks_match_terraform(deployment: str) -> None:
     live_undecided = {

@@ -28,6 +28,7 @@ def with_topic(**topic: object) -> Values:
     return {**DEFAULTS, "kafka_topics": {"audit": topic}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "met", "not_met"),
     [

@@ -72,6 +72,7 @@ def requirements() -> dict[str, dict[str, str]]:
     return {row["id"]: row for row in cluster["requirements"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "met", "not_met"),
     [
@@ -132,6 +133,7 @@ def test_zones_stay_unknown_if_one_of_them_may_hold_most_replicas() -> None:
     assert_result({"kafka": values}, "replication", "", "kafka.zones")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "met", "not_met", "not_used"),
     [
@@ -290,6 +292,7 @@ class TestOutputsOfOtherServices:
         ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "met", "not_met", "not_used"),
     [
@@ -463,6 +466,7 @@ class TestSeveralFiles:
         files = {"dev/a.json": terraform(MSK), "prod/a.json": terraform({"bus": hosts(9098)})}
         assert len(audit_outputs(files).clusters) == 2
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("name", ["broker_count", "number_of_broker_nodes"])
     def test_what_files_state_differently_is_unknown(self, name: str) -> None:
         one = terraform({**MSK, name: 2, "min_isr": 2})

@@ -238,6 +238,7 @@ class TestFiles:
         assert cli("fix", "--write", option).status in (0, 1)
         assert [path.read_text() for path in directory.iterdir()] == [content]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("others", "removed", "status"),
         [

@@ -144,6 +144,7 @@ def rejections(report: Report) -> list[str]:
     return [notice.message for notice in report.notices if notice.find("compose.rejected")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REJECTED)
 def test_rejected_project_is_incomplete(audit: Audit, name: str) -> None:
     project, expected = REJECTED[name]
@@ -155,6 +156,7 @@ def test_rejected_project_is_incomplete(audit: Audit, name: str) -> None:
     assert report.incomplete
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*ACCEPTED, *NOT_CERTAIN])
 def test_project_that_may_start_is_not_rejected(audit: Audit, name: str) -> None:
     files = as_files((ACCEPTED | NOT_CERTAIN)[name])
@@ -179,6 +181,7 @@ def test_rejected_project_meets_no_requirement(cli: Cli) -> None:
 FRAGMENTS = {"kafka.yml": kafka(DATA, "depends_on: [app]"), "app.yml": "services:\n" + app()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [("kafka.yml", "app.yml", "shared/volumes.yml"), ("--config", "declared.yaml")],

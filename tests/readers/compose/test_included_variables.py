@@ -11,6 +11,7 @@ services:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "files", "expected"),
     [

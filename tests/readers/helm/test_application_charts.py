@@ -208,6 +208,7 @@ def test_overrides_of_argo_cd_are_values_of_any_application(tree: Tree) -> None:
     assert statuses("tls") == ["unknown"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["apps/root", "apps/{{ .name }}", "{{ $.Values.in }}/{{ .name }}"])
 @pytest.mark.parametrize(
     ("values", "status"),

@@ -225,6 +225,7 @@ def test_label_is_wrong_only_if_no_release_name_fits(label: str, is_wrong: bool)
     assert ("strimzi-resource-without-effect" in rules(report)) is is_wrong
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [

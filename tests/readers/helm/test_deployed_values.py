@@ -180,6 +180,7 @@ def test_every_word_of_a_command_counts(audit: Audit, arguments: str, expected: 
 
 
 class TestSchema:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("schema", "expected"),
         [

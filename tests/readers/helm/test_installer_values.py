@@ -29,6 +29,7 @@ resource "helm_release" "events" {
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "text", "status"),
     [
@@ -120,6 +121,7 @@ def test_values_that_reach_no_real_cluster_do_not_count(tree: Tree, path: str, t
     assert statuses("tls") == ["met"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "text"),
     [

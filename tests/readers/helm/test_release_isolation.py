@@ -77,6 +77,7 @@ def notices() -> list[tuple[str, str]]:
     return [(notice.kind, notice.path) for notice in report.notices]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "text"),
     [

@@ -479,6 +479,7 @@ DRIFTED_SETTINGS = {
 """The values in the files and in the cluster. Reverting the last two deletes records."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keys", list(permutations(DRIFTED_SETTINGS)), ids="-".join)
 def test_every_format_prints_the_warning_directly_above_its_command(keys: tuple[str, ...]) -> None:
     script = "#!/bin/sh\n"

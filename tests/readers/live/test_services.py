@@ -33,6 +33,7 @@ def statuses(report: Report, *names: str) -> str:
     return " ".join(row.status for name, row in checklist.items() if name in names)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "snapshot",
     [
@@ -89,6 +90,7 @@ def test_listeners_decide_the_security_of_msk(snapshot: live.Snapshot, expected:
     assert statuses(audit_snapshot(snapshot), "tls", "authentication", "acls") == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("snapshot", "requirement"),
     [

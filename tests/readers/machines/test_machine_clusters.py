@@ -30,6 +30,7 @@ LISTED = "aws_subnet.listed[count.index]"
 NUMBERED = '"rack-${count.index}"'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("placement", "rack", "status"),
     [
@@ -224,6 +225,7 @@ def test_hash_in_a_plan_is_not_reported_beside_its_source(audit: Audit) -> None:
     assert not report.notices
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("count", "status"),
     [

@@ -104,6 +104,7 @@ SOURCES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files", SOURCES.values(), ids=list(SOURCES))
 def test_source_gives_three_nodes_in_three_zones(audit: Audit, files: dict[str, str]) -> None:
     statuses = statuses_of(files)

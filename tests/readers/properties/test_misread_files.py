@@ -38,6 +38,7 @@ def test_file_with_a_purpose_is_checked(audit: Audit, files: dict[str, str]) -> 
     assert not report.notices
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tag", ["{{ x }}", "<%= @x.join(',') %>", "${x}", "@x@", "$x", "[[ x ]]"])
 @pytest.mark.parametrize(
     "lines",

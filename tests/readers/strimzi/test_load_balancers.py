@@ -37,6 +37,7 @@ def write_cluster(
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("configuration", "template", "is_public"),
     [

@@ -49,6 +49,7 @@ def outcome(text: str) -> str:
     return checklist["quorum"].status.value
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "brokers", "controllers", "expected"),
     [
@@ -104,6 +105,7 @@ RUNNING = cluster([0, 1, 2], 3)
 ANNOTATED = cluster([0, 1, 2], 3, "[10-19]")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head", "missing"),
     [

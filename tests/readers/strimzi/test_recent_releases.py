@@ -77,6 +77,7 @@ def test_filters_of_extra_metrics_match_whole_names(filters: dict[str, str], is_
     assert audit_example_with(kafka, rules) == ({} if is_met else {"monitoring": "unknown"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
@@ -127,6 +128,7 @@ def operator_with(version: str, value: str = "") -> dict[str, str]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("namespace", "files", "is_met"),
     [

@@ -32,6 +32,7 @@ def finding_codes(files: dict[str, str]) -> str:
     return " ".join(codes + ["unknown"] * len(report.undecided))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -58,6 +58,7 @@ FILE = 'file("${path.module}/kafka.yaml")'
 PLAINTEXT = '[{ name = "listeners.client.protocol", value = "PLAINTEXT" }]'
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("tree")
 @pytest.mark.parametrize(
     ("values", "argument", "status"),

@@ -181,6 +181,7 @@ def test_last_variable_file_tells_the_deployments_apart(tree: Tree, cli: Cli) ->
     assert replication_by_region(cli) == {"east": "not-met", "west": "met"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["", "-var-file=$FILE", "-var-file=secrets.tfvars"])
 def test_command_that_selects_no_deployment_counts_for_each(
     tree: Tree, cli: Cli, option: str

@@ -48,11 +48,13 @@ def strictly_equal(one: Any, other: Any) -> bool:
     return json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("source", "expected"), CASES, ids=[source for source, _ in CASES])
 def test_expression_matches_terraform_result(source: str, expected: Any) -> None:
     assert strictly_equal(result(source), expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", [source for source, _ in CASES])
 def test_any_operand_may_be_unknown(source: str) -> None:
     for pattern in LITERALS:

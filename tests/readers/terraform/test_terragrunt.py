@@ -410,6 +410,7 @@ CLUSTER_UNITS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("unit", "module", "owner"),
     [

@@ -49,6 +49,7 @@ def suggestion(files: dict[str, str]) -> str:
     return str(row.values["command"]).split()[0].removeprefix("TF_WORKSPACE=")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("transport", "expected"),
     [

@@ -145,6 +145,7 @@ def test_total_counts_the_entries_as_problems_and_then_all_findings() -> None:
     assert "2 problems (1 critical, 1 high) · 3 findings" in Page(report()).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ko"])
 def test_problems_are_counted_as_in_the_terminal(cli: Cli, checkout: Path, language: str) -> None:
     webshop = (checkout / "examples/webshop/compose.yml").read_text(encoding="utf-8")

@@ -64,6 +64,7 @@ def test_every_replacement_is_used(checkout: Path) -> None:
     assert [part for part in replacements() if part not in whole] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ko"])
 def test_page_names_no_option(cli: Cli, checkout: Path, language: str) -> None:
     webshop = (checkout / "examples/webshop/compose.yml").read_text(encoding="utf-8")
