@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.syntax.placeholders import partition, placeholder, split_list
 
-_SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
+_WORD = regex(rf"(?:{IPV6_HOST}(?=:))?[^\s,;/@'\"=|<>()\[\]]+")
 _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 _BRACED = regex(r"\{[^{}]*\}")
 _STARTS_WITH_IPV6 = regex(rf"\s*{IPV6_HOST}")
@@ -153,10 +153,12 @@ def find_addresses(text: str) -> Iterator[Address]:
     """Yield every "host:port" address in `text`."""
     if ":" not in text:
         return
-    for word in _SEPARATOR.split(text):
+    for word in _WORD.findall(text):
         host, colon, port = word.rpartition(":")
+        if not host.endswith("]"):
+            _, _, host = host.rpartition(":")
         if colon and host and (port.isdigit() or port.startswith("${")):
-            yield Address(_host(host.rpartition(":")[2]), port)
+            yield Address(_host(host), port)
 
 
 def share_address(one: Set[Address], other: Set[Address]) -> bool:

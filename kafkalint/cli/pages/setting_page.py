@@ -440,7 +440,7 @@ def _larger(key: str, text: str) -> str:
     if unit in _MILLISECONDS:
         duration = format_duration(number * _MILLISECONDS[unit])
         return "" if duration.rstrip("s").endswith(unit.rstrip("s")) else duration
-    is_round = number % 1024 == 0
+    is_round = number >= 1024 and number % 512 == 0
     return format_bytes(number, is_short=True) if unit == "bytes" and is_round else ""
 
 

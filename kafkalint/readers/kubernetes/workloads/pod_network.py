@@ -14,7 +14,7 @@ from kafkalint.readers.kubernetes.workloads.pods import WORKLOADS, Pod, Resource
 from kafkalint.syntax.placeholders import placeholder
 
 _DOMAINS = ("", ".svc", ".svc.cluster.local")
-_LOOPBACK = ("localhost", "127.0.0.1")
+_LOOPBACK = ("localhost", "127.0.0.1", "::1")
 _EXTERNAL = frozenset({"NodePort", "LoadBalancer"})
 _NAMESPACE = regex(r"\.([a-z0-9][a-z0-9-]{0,62})\.svc\b")
 
