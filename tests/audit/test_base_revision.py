@@ -161,6 +161,7 @@ class TestSparseCheckout:
         follow_advice(check_change(".").missing)
         assert check_change(".").status == 0
 
+    @pytest.mark.slow
     def test_advice_works_in_a_subdirectory(
         self, clone: Clone, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -170,6 +171,7 @@ class TestSparseCheckout:
         follow_advice(check_change(".").missing)
         assert check_change(".") == ChangeSummary(0, [], "")
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("path", ["analytics/prod/kafka.yaml", "billing/prod/kafka.yaml"])
     def test_change_to_kafka_outside_it_is_incomplete_if_its_path_is_checked(
         self, clone: Clone, path: str
@@ -200,6 +202,7 @@ class TestPartialClone:
         follow_advice(result.missing)
         assert check_change(".") == ChangeSummary(0, [], "")
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("sparse", [(), CONE])
     def test_deleted_production_cluster_never_passes(
         self, clone: Clone, sparse: tuple[str, ...]

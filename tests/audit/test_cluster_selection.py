@@ -129,6 +129,7 @@ def test_selection_without_a_match_is_incomplete(
     assert "looks for Kafka" not in result.stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "configuration", "environment", "is_incomplete"),
     [
@@ -246,6 +247,7 @@ class TestPullRequest:
         assert result.status == check_change(cli).status != 0
         assert "is now checked for test" in unwrapped(result)
 
+    @pytest.mark.slow
     def test_promotion_keeps_the_effects_of_the_change(self, cli: Cli, tree: Tree) -> None:
         tree({"kafka/main.tf": MSK.replace('= "bus"', '= "kafka-staging"')})
         commit()
@@ -271,6 +273,7 @@ class TestPullRequest:
         assert (result.status == 0) is is_passed
         assert "No cluster matches" not in result.stdout
 
+    @pytest.mark.slow
     def test_unselected_cluster_cannot_overwrite_production(self, cli: Cli, tree: Tree) -> None:
         tree(overlays(prod="orders", staging="trial"))
         commit()
@@ -278,6 +281,7 @@ class TestPullRequest:
 
         assert "gives staging the namespace" in check_change(cli, *PRODUCTION).stdout
 
+    @pytest.mark.slow
     def test_name_that_the_base_lacks_makes_no_old_finding_new(self, cli: Cli, tree: Tree) -> None:
         tree(brokers("a") | {".kafkalint.yaml": "clusters: {a: {path: a}}"})
         commit()

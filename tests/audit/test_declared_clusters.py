@@ -177,6 +177,7 @@ def test_invalid_entry_is_a_usage_error(cli: Cli, entry: str) -> None:
     assert ".kafkalint.yaml:1:" in result.stderr
 
 
+@pytest.mark.slow
 def test_fix_edits_and_verifies_only_the_selected_cluster(cli: Cli) -> None:
     declare(BROKERS, "a: {path: a}, b: {path: b}")
     options = Options(select=(RULE,), cluster="a", configuration=find_configuration(["."]))

@@ -80,6 +80,7 @@ def test_environments_is_not_offered_for_evident_production(check):
     assert (result.status, "`environments`" in result.stdout) == (1, False)
 
 
+@pytest.mark.slow
 def test_move_into_an_excluded_directory_needs_the_policy(tree):
     tree(PRODUCTION | POLICY | {CONFIGURATION: "exclude: [old/]\n"})
     commit()
@@ -131,6 +132,7 @@ def test_cluster_that_comes_into_the_check_is_checked(check, key):
     assert check(base, {CONFIGURATION: "clusters: {other: {path: other}}\n"}).status == 1
 
 
+@pytest.mark.slow
 def test_another_cluster_does_not_take_compose_out_of_the_policy(check):
     base = POLICY | {"compose.yml": LAPTOP}
     assert check(base, example("msk", "infra"), "--policy=policy.yaml").status == 3

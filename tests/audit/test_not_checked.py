@@ -192,6 +192,7 @@ def test_deployment_that_is_not_for_production_is_counted_but_passes(
     assert last_line(result).startswith("PASSED: 1 deployment not checked; the rest is ")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "options", "configuration"),
     [
@@ -263,6 +264,7 @@ def test_script_that_is_read_belongs_to_no_other_cluster(
     assert not report.notices
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "script",
     [
@@ -279,6 +281,7 @@ def test_script_that_edits_a_known_file_belongs_to_its_cluster(tree: Tree, scrip
     assert unmet_requirements("vms") == ALL_UNKNOWN
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [

@@ -238,12 +238,14 @@ class TestDeclarations:
         head = {CONFIG: entry, f"{path}/main.tf": module.replace("3.8.x", version)}
         assert check_change({f"{path}/main.tf": module}, head)["status"] == status
 
+    @pytest.mark.slow
     def test_second_entry_for_a_module_is_a_new_cluster(self) -> None:
         first = "clusters:\n  orders: {path: msk, variables: {brokers: 3}}\n"
         both = first + "  sales: {path: msk, variables: {brokers: 2}}\n"
         report = check_change({"msk/main.tf": MSK, CONFIG: first}, {CONFIG: both})
         assert (report["status"], report["affected"]) == (1, ["sales"])
 
+    @pytest.mark.slow
     def test_added_entry_is_checked(self) -> None:
         head = {"b/kafka.yaml": KAFKA, **self.edited("a}", "a}\n  sales: {path: b}")}
         report = check_change(self.BASE, head)
@@ -280,6 +282,7 @@ def test_removed_development_broker_is_listed_only_if_it_has_a_volume(
     assert (report["status"], [change["effect"] for change in report["changes"]]) == (0, effects)
 
 
+@pytest.mark.slow
 def test_topic_for_another_cluster_than_that_of_its_overlay_fails() -> None:
     head = {
         "base/topic.yaml": TOPIC.replace("cluster: bus", "cluster: tram"),

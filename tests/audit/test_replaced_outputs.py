@@ -69,6 +69,7 @@ def test_another_known_region_is_another_cluster(audit: Audit, region: str, coun
     assert len(audit({"main.tf": sources, **outputs(9092, "us-east-1")}).clusters) == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("report_format", ["text", "json", "sarif", "html"])
 def test_notice_has_no_sensitive_text(cli: Cli, report_format: str) -> None:
     files = {"main.tf": SOURCES, **outputs(9092, is_sensitive=True)}

@@ -33,6 +33,7 @@ def test_changed_statement_is_listed(before: str, after: str, key: str) -> None:
     assert f"this change edits {key}" in result.stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("after", ["exclude: [a/]  # fixtures", "exclude: [a/]\n" + DECLARED])
 def test_other_edits_are_not_listed(after: str) -> None:
     commit_base("mandatory: [tls]", {"prod/kafka.yaml": ENCRYPTED, CONFIGURATION: "exclude: [a/]"})

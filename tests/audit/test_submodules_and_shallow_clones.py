@@ -61,10 +61,12 @@ class TestSubmodule:
         status, text = comment("HEAD~1", *options)
         assert (status, "Kafkalint-Accept: deletes-data" in text) == (1, True)
 
+    @pytest.mark.slow
     def test_old_findings_stay_old(self, bump):
         bump({"README.md": "The cluster.\n"}, CLUSTER | {"kafka.yaml": LOW_MIN_ISR})
         assert "✅" in comment()[1]
 
+    @pytest.mark.slow
     def test_script_in_it_needs_a_review(self, bump):
         bump({"apply.sh": "kubectl delete -f .\n"})
         assert "changing `prod/apply.sh` does" in comment()[1]
@@ -102,6 +104,7 @@ class TestShallowClone:
         enter("origin", CLUSTER)
         return address
 
+    @pytest.mark.slow
     def test_without_a_merge_base_is_incomplete(self, origin, enter):
         enter("clone")
         git("clone", "--depth=1", "--no-single-branch", "--branch=docs", origin, ".")

@@ -276,6 +276,7 @@ def test_unloadable_file_is_reported_and_decides_nothing(
             assert status != "met" or key[1] not in unmet, key
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("low_size_limit")
 @pytest.mark.parametrize("spoiled", UNLOADABLE)
 @pytest.mark.parametrize(
@@ -320,6 +321,7 @@ def test_invalid_property_file_leaves_its_siblings_unknown(prefix: str) -> None:
     assert "met" not in statuses(report).values()
 
 
+@pytest.mark.slow
 def test_unloadable_property_file_spares_another_quorum(tree: Tree) -> None:
     tree({**example("vms"), "old/server.properties": ""})
     Path("old/server.properties").write_bytes(oversized(BROKERS["bus1/server.properties"]))

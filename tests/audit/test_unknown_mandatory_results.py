@@ -23,6 +23,7 @@ resource "kafka_topic" "orders" {
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("policy", "configuration", "status"),
     [

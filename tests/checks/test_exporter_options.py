@@ -93,6 +93,7 @@ def test_pod_has_options(tree, arguments):
     assert monitoring_status() == "met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "manifest",
     [
@@ -143,6 +144,7 @@ spec:
         {VALUES}"""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [VALUES, OWN_CHART_VALUES, RELEASE, APPLICATION])
 def test_chart_lacks_values(tree, text):
     tree(strimzi(lag=text))

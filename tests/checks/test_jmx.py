@@ -70,6 +70,7 @@ def test_options_decide_whether_the_port_is_open(
 ENVIRONMENT_FILE = "EnvironmentFile=-/etc/kafka/broker.vars"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "expected"),
     [

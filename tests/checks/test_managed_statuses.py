@@ -42,6 +42,7 @@ def test_anonymous_access_makes_certificates_optional(anonymous: str, status: st
     assert statuses_of(files)["authentication"] == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("action", ["WriteData", "*Topic*", "*"])
 @pytest.mark.parametrize(
     ("resource", "matches_topics"),

@@ -42,6 +42,7 @@ def test_shared_alert_works_only_for_the_cluster_that_exports_its_metric(tree: T
     assert statuses("monitoring") == ["met", "not-met"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("spec", "status"),
     [

@@ -86,6 +86,7 @@ def test_jobs_of_an_agent_show_nothing_about_rules(tree):
     assert monitoring_status() == "met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "replacements",
     [
@@ -109,6 +110,7 @@ def test_working_container(tree, replacements):
     assert monitoring_status() == "met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "replacements",
     [

@@ -42,6 +42,7 @@ def vms(*settings: str, node: str = "kafka-") -> dict[str, str]:
     return files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("users", "expected"),
     [
@@ -105,6 +106,7 @@ SHORTEN = "RULE:^CN=(.*?),.*$/$1/,DEFAULT"
 NODE_SUBJECTS = ";".join(f"User:CN=kafka-{number},O=Shop" for number in (1, 2, 3))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
@@ -184,6 +186,7 @@ def test_brokers_may_use_different_listeners_that_all_have() -> None:
     assert not codes_of(files, "inter-broker-listener-invalid")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [

@@ -105,6 +105,7 @@ def test_no_file_with_a_lockout_is_advised_for_deployment(tree: Tree) -> None:
     assert {finding.rule.id for finding in report.active} == {"access-revoked"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "snapshot",
     [

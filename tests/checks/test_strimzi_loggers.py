@@ -11,6 +11,7 @@ RULE = ("strimzi-resource-refused",)
 TOPICS = "spec.entityOperator.topicOperator"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "component", "keys", "findings", "unknown"),
     [

@@ -12,6 +12,7 @@ def variables(*names: str, value: str = "1") -> dict[str, object]:
     return {"kafkaContainer": {"env": [{"name": name, "value": value} for name in names]}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "templates", "findings", "unknown"),
     [

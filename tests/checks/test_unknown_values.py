@@ -205,6 +205,7 @@ def test_only_known_value_proves_claim(deployment, old, new, value, claim):
     assert claim not in claims_about(deployment, {old: new % UNKNOWN})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("config", "value", "claim"),
     [
@@ -266,6 +267,7 @@ def test_kafka_may_create_the_offsets_topic_before_its_declaration():
     assert "replication not-met" in claims_about("chart", edits)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("deployment", "edits", "version", "claim"),
     [
@@ -280,6 +282,7 @@ def test_newer_kafka_may_accept_other_settings(deployment, edits, version, claim
     assert claim not in claims_about(deployment, edits | {version: "9.0"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("zone", "status"),
     [

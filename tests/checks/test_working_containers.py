@@ -72,6 +72,7 @@ def test_mounted_file_stops_only_the_tags_that_write_it(problems, image, target,
     assert bool(codes & {"file-not-replaceable", "mount-read-only"}) is exits
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "expected"),
     [

@@ -102,6 +102,7 @@ class TestReportsInFiles:
 
 
 class TestNewBaseline:
+    @pytest.mark.slow
     @pytest.mark.parametrize("output", ["text", "json", "sarif=a.sarif"])
     def test_output_shows_how_to_use_it(self, tree: Tree, output: str) -> None:
         tree({"orders/main.tf": MSK})

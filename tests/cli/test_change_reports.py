@@ -143,6 +143,7 @@ def test_harm_in_development_is_listed_with_the_assumption(tree: Tree, form: str
     assert "git commit" not in result.stdout
 
 
+@pytest.mark.slow
 def test_old_and_deselected_findings_are_not_called_accepted() -> None:
     commit_edit("finding")
     git("branch", "-f", "main")
@@ -243,11 +244,13 @@ def test_every_format_says_how_to_accept(form: str) -> None:
     assert "Kafkalint-Accept: deletes-data" in result.stdout
 
 
+@pytest.mark.slow
 def test_comment_follows_the_exit_status() -> None:
     assert check_change("markdown").stdout.startswith("### ❌ kafkalint: failed\n")
     assert check_change("markdown", "--fail-on", "never").stdout.startswith("### ⚠️")
 
 
+@pytest.mark.slow
 def test_comment_shows_changed_requirements() -> None:
     ORDERS.write_text(COMPOSE.replace("/data/logs", "/tmp/logs"))
     assert "met → **not met**" in check_change("markdown").stdout

@@ -249,6 +249,7 @@ def test_mistake_is_shown_at_its_place(cli: Cli, text: str, message: str) -> Non
     assert f"kafkalint: .kafkalint.yaml:{message}" in result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp949"])
 @pytest.mark.parametrize("options", [(), ("--suppressions-from", "HEAD")], ids=["head", "base"])
 def test_file_is_decoded_like_other_yaml(
@@ -296,6 +297,7 @@ class TestRevision:
         (base / ".kafkalint.yml").write_text(f"ignore: [{RULE}]\n")
         assert severities(json_report("--suppressions-from", "HEAD")) == {RULE: "high"}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("option", ["--since", "--suppressions-from"])
     def test_renamed_file_keeps_its_clusters(self, tree: Tree, option: str) -> None:
         tree({**FILE, ".kafkalint.yml": "clusters: {orders: {path: kafka}}\n"})

@@ -169,6 +169,7 @@ def test_subjects_that_cannot_be_listed_leave_the_others(monkeypatch: pytest.Mon
     assert outcome.paths("client-listener-plaintext")
 
 
+@pytest.mark.slow
 def test_a_file_that_a_source_crashes_at_leaves_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(compose, "read", crash_at("payments/compose.yml", compose.read))
     outcome = CheckRun()
@@ -202,6 +203,7 @@ def test_a_parser_that_panics_leaves_the_other_files(tree: Tree) -> None:
     assert len(outcome.paths("client-listener-plaintext")) == 2
 
 
+@pytest.mark.slow
 def test_a_file_that_cannot_be_recognised_leaves_the_others(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -276,6 +278,7 @@ def test_a_format_that_crashes_leaves_the_others(
     ]
 
 
+@pytest.mark.slow
 def test_a_text_report_that_crashes_is_told_on_standard_error(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -400,6 +403,7 @@ def test_stage_that_crashes_for_one_cluster_leaves_the_others(
     assert "1 deployment not checked" in outcome.text
 
 
+@pytest.mark.slow
 def test_html_section_that_crashes_leaves_the_others(
     cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -411,6 +415,7 @@ def test_html_section_that_crashes_leaves_the_others(
     assert "payments/compose.yml</h2>" in Path("report.html").read_text()
 
 
+@pytest.mark.slow
 def test_cluster_that_is_not_ready_takes_precedence_over_a_crash(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -39,6 +39,7 @@ def test_they_are_not_new_after_another_edit(cli: Cli, project: Path) -> None:
     assert cli(*CHECK, "--fail-on=low", f"--since={base}").status == 0
 
 
+@pytest.mark.slow
 def test_their_baseline_does_not_count_for_production(cli: Cli) -> None:
     cli(*CHECK, "--write-baseline=baseline.json")
     assert cli(*CHECK, "--baseline=baseline.json", "--fail-on=low").status == 0

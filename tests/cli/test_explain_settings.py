@@ -240,6 +240,7 @@ RELATED_RULES = {
 
 
 class TestRules:
+    @pytest.mark.slow
     @pytest.mark.parametrize("key", RELATED_RULES)
     def test_page_lists_the_rules_about_a_setting(self, key: str) -> None:
         rules = section(page(key, rules=tuple(rule.id for rule in RULES)), "Related rules")
@@ -297,6 +298,7 @@ class TestCommand:
         assert result.status == 0
         assert result.stdout.startswith("min-isr-too-low  durability")
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("paths", [(), (".",)], ids=["alone", "with a path"])
     def test_synonym_shows_its_requirement(self, cli: Cli, paths: tuple[str, ...]) -> None:
         result = cli("explain", "sasl", *paths, files={"server.properties": BROKER})

@@ -72,6 +72,7 @@ def test_full_disk_changes_no_file(cli: Cli, command: tuple[str, ...]) -> None:
     assert contents() == before
 
 
+@pytest.mark.slow
 def test_full_disk_keeps_the_earlier_plan_in_place(cli: Cli) -> None:
     command = ("plan", f"--from-snapshot={SNAPSHOT}", "--out=plan")
     cli(*command)

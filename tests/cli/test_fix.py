@@ -146,6 +146,7 @@ def test_edit_that_deletes_records_needs_unsafe_and_its_rule(
     assert ("Effect deletes-data" in result.stderr) is is_written
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("volumes", "is_written"), [("[]", False), ("[data:/data]", True)])
 def test_container_that_holds_its_data_is_not_recreated(
     cli: Cli, volumes: str, is_written: bool

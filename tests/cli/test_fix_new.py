@@ -169,6 +169,7 @@ def test_selection_changes_no_version_or_size(cli: Cli, rule: str) -> None:
     assert rule in result.stderr
 
 
+@pytest.mark.slow
 def test_withdrawn_image_moves_to_the_same_version(cli: Cli) -> None:
     text = COMPOSE.replace("apache/", "bitnami/").replace("KAFKA_", "KAFKA_CFG_")
     result = cli("fix", "--new", files={"compose.yml": text})
@@ -188,6 +189,7 @@ def test_empty_terraform_file_blocks_no_step(cli: Cli) -> None:
     assert "9 of 9 requirements met" in result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files", [CHART, {"kafka.yaml": CONFLUENT}], ids=["helm", "confluent"])
 def test_unsupported_deployment_is_reported_first(cli: Cli, files: dict[str, str]) -> None:
     result = cli("fix", "--new", files=files)
@@ -293,12 +295,14 @@ def test_check_does_not_offer_it_for_the_edits_of_a_skipped_cluster(cli: Cli) ->
     assert "kafkalint fix --new" not in result.stdout
 
 
+@pytest.mark.slow
 def test_test_stack_is_not_edited_in_place_of_a_skipped_compose_file(cli: Cli) -> None:
     files = {"compose.yml": COMPOSE, "tests/compose.yml": COMPOSE, "staging/kafka.yaml": STRIMZI}
     result = cli("fix", "--new", "--write", "--select", "storage", files=files)
     assert result.stdout.splitlines() == ["fixed staging/kafka.yaml"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("directories", ["./records", "a,b"])
 def test_volume_is_mounted_only_at_an_absolute_path(cli: Cli, directories: str) -> None:
     files = {"compose.yml": f"{COMPOSE}      KAFKA_LOG_DIRS: {directories}\n"}

@@ -45,6 +45,7 @@ def test_short_help_of_check_has_the_options_for_more_and_less_output() -> None:
     assert "  -q, --quiet  " in short_help
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "mark"),
     [

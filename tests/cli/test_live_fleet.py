@@ -50,6 +50,7 @@ def audit_live(*arguments: str) -> tuple[CommandResult, Any]:
     return result, report
 
 
+@pytest.mark.slow
 def test_every_cluster_is_reported_in_every_format() -> None:
     result, report = audit_live("--all", *(f"--format={x}={x}" for x in reporters.FORMATS))
     assert result.status == 3

@@ -87,6 +87,7 @@ def test_guessed_production_offers_development_and_both_ways_to_ready(tree: Tree
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arguments", ["prod", "prod/compose.yml", "laptop --env production"])
 def test_evidence_for_production_leaves_no_way_out(tree: Tree, arguments: str) -> None:
     tree({"prod/compose.yml": COMPOSE, "laptop/compose.yml": COMPOSE})
@@ -249,6 +250,7 @@ def test_change_offers_commands_only_for_its_cluster(
     assert steps.endswith(f" {selection}")
 
 
+@pytest.mark.slow
 def test_change_offers_edits_for_each_affected_cluster(tree: Tree) -> None:
     tree({f"dev/{name}/compose.yml": COMPOSE for name in "abc"})
     commit()
@@ -405,6 +407,7 @@ def test_several_guesses_offer_init_whose_file_says_how_to_drop_a_cluster(tree: 
     assert "notes" not in output_of("check")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "configuration"),
     [("msk notes", None), ("--env production", None), ("", "{}"), ("--no-config", "{}")],
@@ -417,6 +420,7 @@ def test_init_is_not_offered_where_it_would_not_help(
     assert "kafkalint init" not in offered_commands(f"check {arguments}")
 
 
+@pytest.mark.slow
 def test_cluster_that_lacks_only_alerts_is_offered_the_command_that_writes_them(tree: Tree) -> None:
     tree({path: text for path, text in example("vms").items() if path.endswith(".properties")})
 

@@ -55,6 +55,7 @@ def rule(directory: str) -> Rule:
     return rule
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("verdict", "line", "expected"),
     [

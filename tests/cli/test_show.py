@@ -107,6 +107,7 @@ def test_topic_without_brokers_inherits_nothing():
     assert row["status"] == "unknown"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [MSK, CONFLUENT_CLOUD])
 @pytest.mark.parametrize("key", ["listeners", "log.dir", "broker.rack"])
 def test_platform_chooses_its_own_settings(text, key):
@@ -128,6 +129,7 @@ def test_pods_do_not_share_the_id_of_the_first():
     assert settings("--key=node.id") != [("node.id", "known", 0)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "unknown"),
     [
@@ -323,6 +325,7 @@ def test_diff_lists_what_is_set_before_the_defaults_of_releases():
     assert ("", "num.recovery.threads.per.data.dir") in keys[3:]
 
 
+@pytest.mark.slow
 def test_diff_proves_nothing_about_hidden_values():
     write_brokers("eu", "ssl.key.password=first-one\nlog.cleanup.policy=compact,delete")
     write_brokers("us", "ssl.key.password=first-one\nlog.cleanup.policy=delete, compact")

@@ -117,6 +117,7 @@ def test_programs_of_the_repository_are_not_started(project: Path) -> None:
     assert not [*project.rglob("started")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_repository", [True, False])
 def test_missing_commit_hides_nothing(project: Path, is_repository: bool) -> None:
     if not is_repository:

@@ -243,6 +243,7 @@ def test_unresolved_value_that_the_target_may_reject_is_not_ready(setting):
     assert (status, "${X}" in doubt) == (3, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("home", "status"),
     [
@@ -287,6 +288,7 @@ def test_no_secret_is_printed(output):
     assert [word for word in ("kafka-ks", "hunter2x", "zkpw", "opensesame") if word in text] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mode", "release", "operator", "step", "edit"),
     [

@@ -130,6 +130,7 @@ def test_generic_values_need_a_path_that_names_the_chart(directory: str, count: 
     assert len(json_report({f"{directory}/values.yaml": values})["clusters"]) == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "switch"),
     [
@@ -181,6 +182,7 @@ def test_variable_file_that_leaves_the_cluster_open_is_not_checked() -> None:
     assert [(x["kind"], x["path"]) for x in report["notices"]] == [("unreadable", "prod.tfvars")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "effects"), [("true", "false", ["deletes-data"]), ("false", "true", [])]
 )

@@ -80,6 +80,7 @@ def compose(script: str) -> dict[str, str]:
     return {"compose.yml": f"services:\n  kafka: {json.dumps(service)}\n"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("script", "status"),
     [

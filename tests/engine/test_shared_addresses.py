@@ -33,6 +33,7 @@ min.insync.replicas=2
     return files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("quorum", QUORUMS)
 @pytest.mark.parametrize("host", ["10.0.0.5", "[fd00::5]", "mq1.example.com"])
 def test_brokers_on_one_address_violate_zones(host: str, quorum: str) -> None:

@@ -106,6 +106,7 @@ services:
 """
     ALIAS = "  {}: {{image: apache/kafka:4.1.0, environment: *kafka}}\n"
 
+    @pytest.mark.slow
     def test_old_comment_for_another_test_cluster_is_listed(self, cli: Cli, tree: Tree) -> None:
         directory = tree({"compose.yml": self.SHARED + self.ALIAS.format("test")})
         commit(directory)

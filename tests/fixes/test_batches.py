@@ -67,6 +67,7 @@ SMALL_SEGMENTS = "  config:\n    segment.bytes: 1000\n"
 SMALL_RETENTION = "    retention.bytes: 1000\n"
 
 
+@pytest.mark.slow
 def test_objection_does_not_reach_a_topic_of_that_name_in_another_cluster() -> None:
     shop = SHAPES["strimzi_files"](0)["kafka.yaml"]
     bank = shop.replace("shop", "bank").replace("name: nodes", "name: others")

@@ -114,6 +114,7 @@ def messages(*rules: str) -> list[str]:
     return [finding.message for finding in report.active]
 
 
+@pytest.mark.slow
 def test_edit_that_leaves_its_finding_is_not_made(cli: Cli) -> None:
     rule = {
         "id": "few-io-threads",

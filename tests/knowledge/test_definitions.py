@@ -309,6 +309,7 @@ def test_an_empty_default_is_called_empty() -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scope", SCOPES)
 def test_every_default_of_every_version_is_of_its_type(scope: str) -> None:
     for key in settings.keys(scope):

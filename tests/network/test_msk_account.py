@@ -202,6 +202,7 @@ def test_composite_alarm_needs_an_enabled_action(
     assert ("alert-without-action" in rule_ids(found)) is is_silent
 
 
+@pytest.mark.slow
 def test_unreachable_brokers_are_reported_without_failing() -> None:
     notices = report(account(provisioned())).notices
     assert [notice.kind for notice in notices] == ["skipped"]
@@ -469,6 +470,7 @@ def old_release() -> dict[str, Any]:
     return info
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "info",
     [
@@ -555,6 +557,7 @@ def test_acls_of_unread_brokers_are_unknown() -> None:
     assert statuses(report(account(scram)))["acls"] == "unknown"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("configs", "status"),
     [

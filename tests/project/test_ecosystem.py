@@ -51,6 +51,7 @@ def test_lost_findings_are_listed_by_rule(checkout: Path, pinned: Path, tmp_path
     assert f"## rule {RULE} (-1)\n- shop/infra (high) server.properties:3" in output
 
 
+@pytest.mark.slow
 def test_unavailable_repository_fails_the_comparison(checkout: Path, pinned: Path) -> None:
     pinned.write_text(f"shop/missing {'1' * 40}\n")
 

@@ -61,6 +61,7 @@ def test_upgrade_guide_shows_the_real_steps(checkout: Path, update: bool) -> Non
     assert_current(page, current, update)
 
 
+@pytest.mark.slow
 def test_show_guide_shows_the_real_tables(
     checkout: Path, update: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:

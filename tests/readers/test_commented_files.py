@@ -79,6 +79,7 @@ def answers(files: Mapping[str, str]) -> list[str]:
     return sorted(lines)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [ROLE, INVENTORY, BUILT_IMAGE, SERVICE_UNIT],

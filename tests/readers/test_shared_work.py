@@ -44,6 +44,7 @@ def answers(report) -> list[object]:
 
 
 class TestMemo:
+    @pytest.mark.slow
     def test_results_end_with_the_outermost_scope(self) -> None:
         class Tree: ...
 

@@ -206,6 +206,7 @@ def topic_statuses(report: Report) -> set[str]:
     return {checklist[name].status.value for name in ("replication", "min-isr")}
 
 
+@pytest.mark.slow
 def test_topics_beyond_a_limit_leave_the_cluster_of_another_module_unknown(audit: Audit) -> None:
     zones = 'broker_node_group_info {\n    client_subnets = ["a", "b", "c"]\n  }\n}'
     files = {"msk/main.tf": CLUSTER.replace("}", f"  {zones}", 1)}
@@ -249,6 +250,7 @@ def test_topics_beyond_the_limit_of_instances_leave_the_audit_incomplete(cli) ->
     assert "instances" in result.stdout
 
 
+@pytest.mark.slow
 def test_each_module_instance_may_get_all_topics(audit: Audit) -> None:
     call = """module "t" {
       source   = "./topic"
@@ -279,6 +281,7 @@ def test_unparsed_topic_in_json_leaves_its_cluster_unknown(audit: Audit, rest: s
     assert len(report.notices) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("low_size_limit")
 @pytest.mark.parametrize("path", ["exported/topics.json", "exported/topics.yaml"])
 def test_oversized_list_of_topics_leaves_its_cluster_unknown(audit: Audit, path: str) -> None:

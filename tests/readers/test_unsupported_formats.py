@@ -244,6 +244,7 @@ INSTANCE = 'resource "aws_instance" "bus" {{\n  user_data = {}\n}}\n'
 EC2 = "Resources:\n  Bus:\n    Type: AWS::EC2::Instance\n    Properties:\n      UserData: COMMAND\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "is_broker"),
     [

@@ -112,6 +112,7 @@ def test_verdict_explains_a_failure_that_only_require_ready_causes() -> None:
     assert "FAILED: after the change, not ready" in conclusion
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_required", [True, False])
 def test_annotation_explains_a_failure_that_only_require_ready_causes(is_required: bool) -> None:
     options = ["--require-ready"] if is_required else []

@@ -179,6 +179,7 @@ class TestMarkdown:
         text = render(replace(report(), findings=(high, critical)), "markdown")
         assert text.index("- **high") < text.index("- **critical")
 
+    @pytest.mark.slow
     def test_report_fits_comment_size_limit(self) -> None:
         finding = report().findings[0]
         rules = (rule(f"rule-{number}") for number in range(900))

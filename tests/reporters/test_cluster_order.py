@@ -30,6 +30,7 @@ def rows(cli: Cli, files: dict[str, str], *options: str) -> list[str]:
     return re.findall(r"^[✗·] (\S+) +[✓✗?] ", report, re.M)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second"),
     [

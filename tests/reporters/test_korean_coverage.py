@@ -153,6 +153,7 @@ def test_deployment(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert with_english(korean_texts(audit_paths(["."], Options()))) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", INCOMPLETE)
 def test_deployment_with_missing_inputs(audit: Audit, name: str) -> None:
     assert with_english(korean_texts(audit(INCOMPLETE[name]))) == []

@@ -72,6 +72,7 @@ def test_table_has_values_without_secrets(cli: Cli, arguments: tuple[str, ...]) 
     assert not any(secret in page for secret in ("hunter2", "swordfish", "plentiful"))
 
 
+@pytest.mark.slow
 def test_date_is_that_of_the_commit(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("GIT_COMMITTER_DATE", "2021-03-04T23:30:00-05:00")
     write(Path(), {POLICY: "{}", "kafka.yaml": PLAINTEXT})
@@ -96,6 +97,7 @@ def test_reason_and_owner_stay_text(cli: Cli, arguments: tuple[str, ...]) -> Non
     assert "--format=html" in arguments or " | [b](" not in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format_", ["text", "json", "sarif", "html", "markdown", "junit"])
 def test_secrets_in_them_stay_hidden(cli: Cli, format_: str) -> None:
     policy = entry("its client has password=hunter2hunter2", "https://bob:tr0ub4dor3@example.org")
@@ -108,6 +110,7 @@ def test_secrets_in_them_stay_hidden(cli: Cli, format_: str) -> None:
     assert "tr0ub4dor3" not in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edit", "suffix"),
     [

@@ -173,6 +173,7 @@ class TestVersions:
         for advised in offered.split(", "):
             assert_accepted(msk(instance_type, advised))
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("image", "is_kraft", "advice", "tag"),
         [

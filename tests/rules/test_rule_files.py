@@ -52,22 +52,26 @@ def test_expressions_fit_the_model(rule: Rule) -> None:
     rule_validation.validate(rule)
 
 
+@pytest.mark.slow
 @each_rule()
 def test_keys_are_in_order(rule: Rule) -> None:
     present = list(rule.prose)
     assert present == [key for key in KEYS if key in present]
 
 
+@pytest.mark.slow
 @each_rule()
 def test_built_in_rule_declares_impact(rule: Rule) -> None:
     assert "impact" in rule.prose
 
 
+@pytest.mark.slow
 @each_rule()
 def test_file_is_called_like_the_rule(rule: Rule) -> None:
     assert Path(rule.path).stem == rule.prose["id"]
 
 
+@pytest.mark.slow
 @each_rule()
 def test_rules_that_it_yields_to_exist(rule: Rule) -> None:
     assert set(rule.yields_to) <= {other.id for other in RULES} - {rule.id}

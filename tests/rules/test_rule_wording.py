@@ -73,6 +73,7 @@ def placeholders(text: str) -> set[str]:
     return {expression.text for expression, _ in Template(text).expressions}
 
 
+@pytest.mark.slow
 def test_every_problem_code_has_a_failing_example(rule: Rule) -> None:
     marked = {
         place.code or rule.id
@@ -82,6 +83,7 @@ def test_every_problem_code_has_a_failing_example(rule: Rule) -> None:
     assert marked == set(rule.codes)
 
 
+@pytest.mark.slow
 def test_every_problem_has_a_short_title_a_sentence_and_a_fix(rule: Rule) -> None:
     problems = [rule.problem(code) for code in rule.codes]
     assert len({problem.title for problem in problems}) == len(problems)
@@ -92,6 +94,7 @@ def test_every_problem_has_a_short_title_a_sentence_and_a_fix(rule: Rule) -> Non
         assert any(field.text for field in problem.fixes[""].templates), problem.code
 
 
+@pytest.mark.slow
 def test_nouns_have_no_optional_plural(rule: Rule) -> None:
     for path, text in texts(rule.prose):
         assert not re.search(r"[a-z]\(e?s\)", text), path
@@ -118,6 +121,7 @@ def short_fixes(rule: Rule, language: str = "en") -> set[str]:
     return found
 
 
+@pytest.mark.slow
 def test_every_short_fix_fits_two_lines(rule: Rule) -> None:
     for text in short_fixes(rule):
         assert len(PLACEHOLDER.sub("x" * 12, text)) <= 144, text
@@ -144,6 +148,7 @@ def test_every_short_fix_marks_its_code(rule: Rule, language: str) -> None:
     assert [text for text in short_fixes(rule, language) if has_bare_code(text)] == []
 
 
+@pytest.mark.slow
 def test_every_korean_short_fix_is_a_sentence(rule: Rule) -> None:
     fixes = short_fixes(rule, "ko") if "ko" in rule.prose else ()
     assert [text for text in fixes if not text.rstrip(".").endswith(("니다", "시오", "세요"))] == []
@@ -173,6 +178,7 @@ def test_expressions_contain_no_wording(rule: Rule) -> None:
     assert not re.search(r"""== (""|'')""", rule.prose.get("require", ""))
 
 
+@pytest.mark.slow
 def test_commands_in_sentences_have_no_names_from_files(rule: Rule) -> None:
     """Inline code is not shell-quoted, so a name from the user's files could inject a command."""
     for _, text in texts(rule.prose):

@@ -82,6 +82,7 @@ def test_yaml_spans_are_in_bounds_and_match_plain_scalars(
                 assert written == node.text or "\u2028" in written or "\x85" in written
 
 
+@pytest.mark.slow
 @given(texts)
 @settings(max_examples=200)
 def test_yaml_inside_yaml_lies_inside_the_text(content: str) -> None:
@@ -99,6 +100,7 @@ def _embedded_yaml_nodes(scalar: Scalar) -> list[Node]:
         return []
 
 
+@pytest.mark.slow
 @given(texts)
 @settings(max_examples=300)
 def test_templates_lie_inside_the_text(content: str) -> None:
@@ -113,6 +115,7 @@ def test_templates_lie_inside_the_text(content: str) -> None:
             text_at(content.lstrip("\ufeff"), node.span)
 
 
+@pytest.mark.slow
 @given(texts)
 @settings(max_examples=300)
 def test_property_spans_are_in_bounds_and_match_source(content: str) -> None:
@@ -139,6 +142,7 @@ def test_variables_of_env_files_lie_inside_the_text(content: str) -> None:
             assert written == entry.value
 
 
+@pytest.mark.slow
 @given(texts)
 @settings(max_examples=300)
 @example("FROM a\nENV A=1 \\\n\n#x\n B='2 3' C\n")

@@ -155,6 +155,7 @@ def test_a_value_over_too_many_lines_is_refused() -> None:
         read("a=\\\n" + ("x" * 100 + "\\\n") * 5000)
 
 
+@pytest.mark.slow
 def test_a_long_list_of_principals_is_far_from_the_limits() -> None:
     users = "".join(f"  User:CN=service-{n},OU=payments,O=Example;\\\n" for n in range(500))
 

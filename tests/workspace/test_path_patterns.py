@@ -19,6 +19,7 @@ def test_no_pattern_takes_long(pattern: str, path: str) -> None:
 WORDS = st.text(st.sampled_from("ab*?/"), min_size=1, max_size=9)
 
 
+@pytest.mark.slow
 @given(pattern=WORDS, path=st.from_regex(r"([ab]{1,4}/){0,3}[ab]{1,4}", fullmatch=True))
 def test_patterns_match_as_those_of_pathspec(pattern: str, path: str) -> None:
     expected = GitIgnoreSpec.from_lines([pattern])

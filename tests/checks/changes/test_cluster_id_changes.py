@@ -73,6 +73,7 @@ def test_node_stops_if_the_format_step_sees_another_text(
     assert stop(check_change(compose(before), compose(after))) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cluster_id", [WRITTEN, OTHER])
 def test_advice_has_the_stored_id(check_change: CheckChange, cluster_id: str) -> None:
     result = check_change(compose((OLD, WRITTEN)), compose((NEW, cluster_id)))

@@ -102,6 +102,7 @@ def test_explicit_namespace_takes_precedence(
     assert (result.status, data_loss(result)) == (0, "none")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("destination", "loss"), [(HERE, "none"), (OTHER_NAMESPACE, "certain")])
 def test_manifest_that_drops_its_namespace_gets_that_of_the_destination(
     check_change: CheckChange, destination: str, loss: str

@@ -70,6 +70,7 @@ def test_tasks_are_compared_only_if_they_install_the_files(
     assert ("cannot tell what changing `copy.mode`" not in result.comment) == is_safe
 
 
+@pytest.mark.slow
 def test_play_for_each_host_needs_no_serial(check_change: CheckChange) -> None:
     plays = "".join(
         PLAY.replace("hosts: kafka", f"hosts: {host}").replace("SOURCE", path)

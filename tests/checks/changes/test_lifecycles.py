@@ -142,6 +142,7 @@ def test_instance_of_a_forgetting_block_is_kept(
     assert effects(result) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("head", "expected"),
     [

@@ -71,6 +71,7 @@ def test_machines_that_are_no_longer_read_are_not_removed(check_change: CheckCha
     assert result.status == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "loses_data"),
     [

@@ -304,12 +304,14 @@ def test_change_on_strimzi_or_msk(check_change: CheckChange, name: str) -> None:
     assert_outcome(change(check_change, base, head), outcome)
 
 
+@pytest.mark.slow
 def test_fix_names_the_step_that_is_due(check_change: CheckChange) -> None:
     result = change(check_change, compose(WAITING), compose(DUAL_WRITE))
 
     assert "Put the brokers in migration mode" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "is_listed"), [("4.1.0", True), ("3.9.2", False)])
 def test_unread_controllers_leave_only_kafka_4_unchecked(
     check_change: CheckChange, release: str, is_listed: bool

@@ -402,6 +402,7 @@ resource "confluent_kafka_topic" "orders" {
 PROVIDER = 'provider "confluent" { cloud_api_key = var.key }\n'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "topic", "edits"),
     [
@@ -429,6 +430,7 @@ def test_moving_a_provider_block_is_no_difference(check_change: CheckChange) -> 
     assert "✅" in result.comment
 
 
+@pytest.mark.slow
 def test_comment_asks_for_a_review_and_shows_no_value(check_change: CheckChange) -> None:
     others = STATEFUL_SET["prod/others.yaml"].replace("first-key", "second-key")
 
@@ -457,6 +459,7 @@ def test_no_rule_decides_an_edit_that_is_not_resolved(review: Review) -> None:
     assert edits == "changing confluent_kafka_topic.orders.config"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("prefix", "is_safe"), [("order-", True), ("order", False)])
 def test_owner_of_an_added_topic(check_change: CheckChange, prefix: str, is_safe: bool) -> None:
     members = STRIMZI["prod/bus/members.yaml"]

@@ -253,6 +253,7 @@ def test_no_moved_block_starts_at_an_address_that_remains(check_change: CheckCha
     assert "`moved`" not in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "head"),
     [
@@ -286,6 +287,7 @@ def test_topic_that_leaves_its_namespace_is_deleted(check_change: CheckChange, b
     assert effects(result) == DELETED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("declare", [topic, user])
 def test_retained_resource_stays_in_its_former_namespace(
     check_change: CheckChange, declare: Callable[[str], str]
@@ -299,6 +301,7 @@ def test_retained_resource_stays_in_its_former_namespace(
     assert [effect for effect, _ in result.effects] == ["unchecked"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("base", [user("eu"), user("eu") + user("us")])
 def test_user_that_leaves_its_namespace_is_removed(check_change: CheckChange, base: str) -> None:
     result = check_change({"prod/users.yaml": base}, {"prod/users.yaml": user("us")})

@@ -209,6 +209,7 @@ class TestKeys:
 
 @pytest.mark.parametrize("cluster", [KAFKA, RELEASE], ids=["strimzi", "helm"])
 class TestObjects:
+    @pytest.mark.slow
     def test_existing_file_joins_the_overlay(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY} | overlay("kafka.yaml")
         assert (
@@ -216,6 +217,7 @@ class TestObjects:
             == "adding NetworkPolicy deny"
         )
 
+    @pytest.mark.slow
     def test_object_joins_an_applied_directory(
         self, check_change: CheckChange, cluster: str
     ) -> None:
@@ -224,6 +226,7 @@ class TestObjects:
             unchecked(check_change(base, {"bus/deny.yaml": POLICY})) == "adding NetworkPolicy deny"
         )
 
+    @pytest.mark.slow
     def test_object_of_another_namespace_is_unrelated(
         self, check_change: CheckChange, cluster: str
     ) -> None:
@@ -231,10 +234,12 @@ class TestObjects:
         policy = POLICY.replace("deny", "deny, namespace: web")
         assert not check_change(base, {"bus/deny.yaml": policy}).effects
 
+    @pytest.mark.slow
     def test_object_moves_to_another_file(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": f"{cluster}---\n{POLICY}"}
         assert not check_change(base, {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY}).effects
 
+    @pytest.mark.slow
     def test_directory_becomes_an_overlay(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY}
         assert not check_change(base, overlay("kafka.yaml", "deny.yaml")).effects
@@ -285,6 +290,7 @@ class TestPruning:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux(old)}
         assert self.effects(check_change(base, {"flux/bus.yaml": flux(new)}))[0] == effect
 
+    @pytest.mark.slow
     def test_renamed_owner_of_the_owner(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "apps/bus.yaml": flux("bus")}
         base["flux/apps.yaml"] = flux("apps", "apps")
@@ -292,12 +298,14 @@ class TestPruning:
             check_change(base, {"flux/apps.yaml": flux("all", "apps")})
         )
 
+    @pytest.mark.slow
     def test_namespace_beside_the_owner_leaves(
         self, check_change: CheckChange, cluster: str
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus"), "flux/ns.yaml": NAMESPACE}
         assert self.effects(check_change(base, {"flux/ns.yaml": ""})) == ["deletes-data"]
 
+    @pytest.mark.slow
     def test_owner_moves_to_another_file(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
         assert not check_change(
@@ -351,6 +359,7 @@ class TestPruning:
 class TestStacks:
     ROUTE = 'resource "aws_route" "peer" {}\n'
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("successor", "names"),
         [
@@ -368,6 +377,7 @@ class TestStacks:
         base = {"main.tf": TOPIC + self.ROUTE + 'data "aws_region" "here" {}\n'}
         assert unchecked(check_change(base, {"main.tf": TOPIC + successor})) == names
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "expression",
         [
@@ -385,6 +395,7 @@ class TestStacks:
         )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("remaining", "is_warning"), [("tls", False), ("scram-sha-512", True)])
 def test_warning_if_no_user_can_authenticate(
     check_change: CheckChange, remaining: str, is_warning: bool
@@ -522,6 +533,7 @@ resource "confluent_api_key" "team" {{
         assert ("✅" in result.comment) is (not names)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("preset", "is_unchecked"), [("small", True), ("xlarge", False)])
 def test_smaller_preset(check_change: CheckChange, preset: str, is_unchecked: bool) -> None:
     edited = RELEASE.replace("large}", f"{preset}}}")

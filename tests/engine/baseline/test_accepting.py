@@ -274,12 +274,14 @@ class TestSeveralClusters:
         assert new_findings() == []
         assert stale_notices() == []
 
+    @pytest.mark.slow
     def test_init_configures_a_baseline_with_the_usual_name(self, cli: Cli) -> None:
         cli("check", "--write-baseline", "kafkalint-baseline.json")
         cli("init")
 
         assert cli("check").status == 0
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("configuration", ["clusters: {billing: {path: msk}}", "{}"])
     def test_cluster_may_change_or_lose_its_name(
         self, tree: Tree, cli: Cli, configuration: str
@@ -303,6 +305,7 @@ class TestSeveralClusters:
 
         assert new_findings() == []
 
+    @pytest.mark.slow
     def test_entries_do_not_accept_another_caller_of_the_module(self, tree: Tree, cli: Cli) -> None:
         tree({"envs/eu/main.tf": CALL, "envs/us/main.tf": CALL})
         cli("check", "envs/eu", "--write-baseline", FILE)

@@ -89,12 +89,14 @@ class TestOneFileOfADeclaredCluster:
         configuration = f"clusters: {{stock: {{path: hosts}}}}\nbaseline: {FILE}\n"
         cli("check", *WRITE, files=HOSTS | {".kafkalint.yaml": configuration})
 
+    @pytest.mark.slow
     def test_check_accepts_its_findings(self, cli: Cli) -> None:
         report = cli("check", SECOND, "--format=json").json
 
         assert [cluster["id"] for cluster in report["clusters"]] == ["stock"]
         assert not any(finding["new"] for finding in report["findings"])
 
+    @pytest.mark.slow
     def test_editor_accepts_its_findings(self) -> None:
         report = lsp.audit(SECOND, {SECOND: f"# edited\n{HOSTS[SECOND]}"}).report
 

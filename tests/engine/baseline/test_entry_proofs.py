@@ -285,6 +285,7 @@ class TestPartialCheckout:
     def places(self) -> list[str]:
         return [entry["place"] for entry in entries(REPLICAS)]
 
+    @pytest.mark.slow
     def test_only_entries_within_it_are_removed(self, tree: Tree, update: Update) -> None:
         tree({"here/main.tf": STACK})
 

@@ -62,6 +62,7 @@ class TestBrokersOfOneEnsemble:
 
         assert path in files_with_new("log-dirs-in-tmp")
 
+    @pytest.mark.slow
     def test_fixed_entry_is_pruned(self, deployment: str, path: str) -> None:
         restore(deployment)
         edit(path, "/tmp/ledger", "/srv/ledger")
@@ -78,6 +79,7 @@ class TestBrokersOfOneEnsemble:
 
         assert files_with_new("no-client-authentication") == []
 
+    @pytest.mark.slow
     def test_working_directory_does_not_matter(
         self, deployment: str, path: str, monkeypatch: pytest.MonkeyPatch
     ) -> None:

@@ -137,6 +137,7 @@ def test_mounted_file_has_the_entries_of_its_project(tree: Tree) -> None:
     assert new_rules(SECOND) == set()
 
 
+@pytest.mark.slow
 def test_topic_of_an_unread_file_keeps_its_entry_at_the_brokers() -> None:
     shutil.copytree(DEPLOYMENTS / "topic-stack", ".", dirs_exist_ok=True)
     with Path("topics/main.tf").open("a") as stack:

@@ -251,6 +251,7 @@ class TestRunningCluster:
     def places(self) -> set[str]:
         return {entry["place"] for entry in entries() if entry["rule"] == "log-dirs-in-tmp"}
 
+    @pytest.mark.slow
     def test_check_keeps_its_entries(self, tree: Tree, update: Update) -> None:
         before = self.places()
         tree({"vm/server.properties": BROKER.replace("/tmp", "/srv")})

@@ -76,6 +76,7 @@ def test_tls_beside_anonymous_plaintext_on_msk_is_not_new() -> None:
     assert new_fixes(base, head, "tls-listener-without-client-auth") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [RULE, "no-client-authentication", "authorizer-missing"])
 def test_new_cluster_gets_only_the_final_configuration(rule: str) -> None:
     (fix,) = new_fixes({"README.md": "Kafka\n"}, broker("APPS PLAINTEXT 9092"), rule)

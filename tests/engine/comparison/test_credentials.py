@@ -85,6 +85,7 @@ def test_second_user_in_a_jaas_file(check_change: CheckChange) -> None:
     assert PLAINTEXT in check_change(jaas_file(SHOP), jaas_file(f"{SHOP} {BILLING}")).new_rules
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "is_new"), [(SHOP, False), (f"{SHOP} {BILLING}", True)])
 def test_added_node_inherits_only_the_passwords_of_its_peers(
     check_change: CheckChange, options: str, is_new: bool

@@ -175,6 +175,7 @@ def test_narrower_port_range_is_not_new(check_change: CheckChange) -> None:
     assert new_findings() == []
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("tree")
 def test_baseline_counts_the_subjects_of_one_identity(cli: Cli) -> None:
     cli("check", "--write-baseline=known.json", files=stack(ingress(9098, 9098)))
@@ -184,6 +185,7 @@ def test_baseline_counts_the_subjects_of_one_identity(cli: Cli) -> None:
     assert cli(*check, files=stack(ingress(9098, 9098), ingress(9098, 9098, "::/0"))).status == 1
 
 
+@pytest.mark.slow
 def test_added_machine_may_bring_a_copy_of_the_unit(check_change: CheckChange) -> None:
     def machine(number: int) -> dict[str, str]:
         settings = f"broker.id={number}\nzookeeper.connect=zk:2181\nlog.dirs=/srv/kafka\n"

@@ -37,6 +37,7 @@ def edit(check_change: CheckChange, text: str, old: str, new: str) -> ChangeResu
     return check_change({"main.tf": text}, {"main.tf": text.replace(old, new)})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [MSK.replace("IGNORED", SIZE), MSK.replace("IGNORED", "all"), MODULE],

@@ -70,6 +70,7 @@ class TestAddedTopics:
     IS_DECLARED = 'topic.kind == "declared"'
     KEEPS_A_WEEK = "topic.retention_ms >= 604800000"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("impact", "hours", "is_new"),
         [("outage", "48", False), ("outage", "72", True), ("broken", "48", True)],
@@ -189,6 +190,7 @@ class TestReleases:
 
         assert "kafka-version-vulnerable" in result.new_rules
 
+    @pytest.mark.slow
     def test_setting_that_opens_a_bug_of_the_same_release_is_new(
         self, check_change: CheckChange
     ) -> None:
@@ -208,6 +210,7 @@ class TestListeners:
 
         assert "client-listener-plaintext" not in result.new_rules
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("ports", "status"), [("", 0), ('    ports: ["9094:9094"]\n', 1)])
     def test_network_of_a_compose_project_is_private(
         self, check_change: CheckChange, ports: str, status: int
@@ -265,6 +268,7 @@ def test_open_port_is_not_new_in_the_other_address_family(
     assert ("control-port-exposed" in result.new_rules) is is_new
 
 
+@pytest.mark.slow
 def test_further_binding_on_loopback_stops_no_clients(check_change: CheckChange) -> None:
     service = COMPOSE.format(version="4.1.0").replace("A://kafka", "A://bus.example.com")
     base = f'{service}    ports:\n      - "0.0.0.0:9092:9092"\n'

@@ -195,6 +195,7 @@ GITOPS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tool", GITOPS)
 def test_base_that_is_applied_directly_stays_deployed(check_change: CheckChange, tool: str) -> None:
     head = {**WITHOUT_KAFKA, "apps/bus.yaml": GITOPS[tool]}
@@ -217,6 +218,7 @@ def test_losing_its_application_makes_the_check_incomplete(
     assert "no longer apply it" in result.comment
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "rules"), [("bus", set()), ("events", {"resource-replaced"})])
 def test_first_variable_file_keeps_the_cluster(
     check_change: CheckChange, name: str, rules: set[str]

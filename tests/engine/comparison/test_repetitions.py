@@ -63,6 +63,7 @@ def test_added_anonymous_listener(
     assert (REPEATS in result.comment) is (status == 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("directory", "is_mentioned"), [("prod", True), ("dev", False)])
 def test_heading_mentions_a_new_medium_finding_in_production(
     check_change: CheckChange, directory: str, is_mentioned: bool
@@ -119,6 +120,7 @@ def test_added_plaintext_listener_of_a_machine(
     assert result.status == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("address", "status"), [("10.0.0.2", 0), ("52.1.2.3", 1)])
 def test_added_listener_is_as_private_as_its_bound_address(
     check_change: CheckChange, address: str, status: int

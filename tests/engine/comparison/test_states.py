@@ -178,6 +178,7 @@ class TestNotDeployed:
         head = {"apps/kustomization.yaml": listing("namespace.yaml")}
         assert check_change(OMITTED | LISTED, head).status == 3
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("deleted", ["apps/bus/ks.yaml", MANIFEST])
     def test_deleting_its_files_changes_nothing(
         self, check_change: CheckChange, deleted: str
@@ -187,6 +188,7 @@ class TestNotDeployed:
             head["apps/bus/app/kustomization.yaml"] = ""
         assert check_change(OMITTED, head).status == 0
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("is_listed", "status"), [(False, 0), (True, 1)])
     def test_topics_have_their_own_state(
         self, check_change: CheckChange, is_listed: bool, status: int
@@ -239,6 +241,7 @@ class TestRefused:
             {"kafka.yaml": KAFKA, "topic.yaml": before}, {"topic.yaml": after}
         ).effects
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("name", ["bus", "nodes"])
     def test_cluster_or_pool_with_an_invalid_name_never_existed(
         self, check_change: CheckChange, name: str
@@ -254,6 +257,7 @@ class TestRefused:
         user = topic("Billing", "authentication: {type: tls}").replace("KafkaTopic", "KafkaUser")
         assert not check_change({"kafka.yaml": KAFKA, "user.yaml": user}, {"user.yaml": ""}).effects
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("spec", ["replicas: 5", "partitions: 0"])
     def test_otherwise_invalid_topic_may_hold_records(
         self, check_change: CheckChange, spec: str
@@ -261,6 +265,7 @@ class TestRefused:
         base = {"kafka.yaml": KAFKA, "topic.yaml": topic("orders", spec)}
         assert effect_kinds(check_change(base, {"topic.yaml": ""})) == {"deletes-data"}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("port", "restarts"), [("9093", True), ("9091", False)])
     def test_refused_change_restarts_nothing(
         self, check_change: CheckChange, port: str, restarts: bool
@@ -359,6 +364,7 @@ class TestStopped:
         result = check_change(scaled(platform, 0), scaled(platform, 1))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("old", "new", "rules"),
         [('"8"', '"16"', set()), ('"false"', '"true"', {"unclean-leader-election-enabled"})],
@@ -370,6 +376,7 @@ class TestStopped:
         result = check_change(scaled("StatefulSet", 0), scaled("StatefulSet", 2, old, new))
         assert result.new_rules == rules
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("count", [0, 1])
     def test_stopped_cluster_keeps_its_persistent_data(
         self, check_change: CheckChange, count: int
@@ -393,6 +400,7 @@ def umbrella(name: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("name", ["bus", "kafka-cluster"])
 class TestPublishedChart:
+    @pytest.mark.slow
     def test_new_version_of_the_local_chart_changes_nothing(
         self, check_change: CheckChange, name: str
     ) -> None:
@@ -400,6 +408,7 @@ class TestPublishedChart:
         result = check_change(umbrella(name), head)
         assert (result.status, result.effects) == (0, [])
 
+    @pytest.mark.slow
     def test_unreadable_cluster_is_not_removed(self, check_change: CheckChange, name: str) -> None:
         base = umbrella(name)
         head = {
@@ -408,6 +417,7 @@ class TestPublishedChart:
         result = check_change(base, head)
         assert (result.status, result.effects) == (3, [])
 
+    @pytest.mark.slow
     def test_dropping_the_dependency_removes_the_cluster(
         self, check_change: CheckChange, name: str
     ) -> None:

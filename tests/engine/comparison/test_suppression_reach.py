@@ -101,6 +101,7 @@ def test_old_entry_covers_a_future_topic() -> None:
     assert check_change(stack("live", "orders = 3, clicks = 1")).status == 0
 
 
+@pytest.mark.slow
 def test_offered_entry_accepts_only_the_bad_topic() -> None:
     commit_base(SELECTION, repository() | stack("trial", "orders = 3"))
     apply_suggestions(check_change(stack("live", "orders = 3, clicks = 1")).stdout)

@@ -147,6 +147,7 @@ resource "kafka_topic" "clicks" {
 CALL = 'module "topics" {\n  source = "../topics"\n}\n'
 
 
+@pytest.mark.slow
 def test_entry_for_the_default_of_a_shared_module_names_its_caller(repository: Repository) -> None:
     replicated = CALL.replace("}", "  replicas = 3\n}")
     repository.add_to_main({"topics/main.tf": MODULE, "eu/main.tf": replicated})
@@ -159,12 +160,14 @@ def test_entry_for_the_default_of_a_shared_module_names_its_caller(repository: R
     assert repository.pull_request()[0] == 0
 
 
+@pytest.mark.slow
 def test_new_cluster_with_many_findings_gets_one_entry(repository: Repository) -> None:
     repository.add({"server.properties": BROKER})
     (entry,) = suggested_suppressions(repository.pull_request()[1])
     assert entry.endswith('], files: ["/server.properties"], reason: REASON}')
 
 
+@pytest.mark.slow
 def test_entry_with_the_placeholder_accepts_nothing(repository: Repository) -> None:
     repository.add(topic("east", "clicks", UNREPLICATED))
     (entry,) = suggested_suppressions(repository.pull_request()[1])
@@ -215,6 +218,7 @@ def test_rule_that_the_pull_request_makes_mandatory_cannot_be_suppressed(
     assert repository.pull_request()[0] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [

@@ -320,6 +320,7 @@ def test_finding_points_at_the_input_and_its_advice_resolves_it(name: str, tree:
     assert findings(supplied.rule) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["nested modules", "template file", "group variable", "variable of Compose"]
 )
@@ -482,6 +483,7 @@ def test_input_outside_the_repository_is_not_primary(
 # Suppressions, baselines and pull requests
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "location"),
     [

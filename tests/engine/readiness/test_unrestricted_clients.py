@@ -50,6 +50,7 @@ resource "kafka_topic" "{key}" {{
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "status"),
     [
@@ -103,6 +104,7 @@ def test_plain_users_of_a_chart(users: list[str], status: str) -> None:
     assert statuses_of({"helmfile.yaml": json.dumps({"releases": [release]})})["acls"] == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("topics", "acls", "status"),
     [

@@ -67,6 +67,7 @@ class TestMinimalRule:
     def test_has_no_fix(self) -> None:
         assert only_finding()["fix"] == ""
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("name", ["text", "text --lang ko", "markdown", "html", "junit"])
     def test_report_has_no_empty_sections(self, name: str) -> None:
         report = output_of(f"check {SELECTED} --full --format {name}")

@@ -126,6 +126,7 @@ def test_env_value_is_masked(name: str, neighbour: str) -> None:
     assert "Use --write" in output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "neighbour",
     ["KAFKA_COMPRESSION_TYPE=zstd", "KAFKA_HEAP_OPTS=-Xmx1G -Xms1G", "WORKERS=4", "DEBUG=false"],

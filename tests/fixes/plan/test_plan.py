@@ -314,6 +314,7 @@ def test_no_step_is_safe_while_zookeeper_does_not_respond() -> None:
     assert "stop no broker" in readme.partition("## ")[0]
 
 
+@pytest.mark.slow
 def test_racks_come_with_a_warning_only_in_zookeeper_mode() -> None:
     warning = "no topic can be created while only some brokers have a rack"
 
@@ -340,6 +341,7 @@ def uncovered_rules(readme: str) -> list[str]:
     return re.findall(r"kafkalint explain ([a-z-]+)", section)
 
 
+@pytest.mark.slow
 def test_unclean_election_is_disabled_where_it_is_set() -> None:
     cluster = snapshot("abc", topic("own", [1, 2, 3]), topic("inherits", [1, 2, 3]))
     cluster["topics"][0]["configs"][UNCLEAN] = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
@@ -367,6 +369,7 @@ def test_findings_of_probes_are_listed(monkeypatch: pytest.MonkeyPatch) -> None:
     assert uncovered_rules((OUT / "README.md").read_text("utf-8")) == ["operator-port-open"]
 
 
+@pytest.mark.slow
 def test_only_findings_without_a_step_are_not_covered() -> None:
     cluster = snapshot("abca", topic("t", [1]), topic("wide", [1, 2, 3, 4], min_isr=3))
     assert not uncovered_rules(plan(cluster))
@@ -392,6 +395,7 @@ def titles(cluster: Json) -> list[str]:
     return [step.partition("\n")[0].removesuffix(" (manual)") for step in plans.steps(OUT)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("brokers", "placement"), [(3, []), (4, ["Place the replicas by rack"])])
 def test_one_restart_follows_the_copies(brokers: int, placement: list[str]) -> None:
     cluster = snapshot([None] * brokers, topic("t", [1]), min_isr=1, rf=1)
@@ -439,6 +443,7 @@ def test_no_node_is_restarted_during_an_outage() -> None:
     assert titles(cluster) == ["End the outage"]
 
 
+@pytest.mark.slow
 def test_plan_ends_with_the_new_brokers_and_lists_what_follows() -> None:
     cluster = snapshot("ab", topic("t", [1]))
 

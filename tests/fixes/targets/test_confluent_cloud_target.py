@@ -19,6 +19,7 @@ resource "confluent_kafka_cluster" "orders" {
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("block", "old", "new"),
     [
@@ -53,6 +54,7 @@ def test_larger_type_or_size_is_a_manual_step(cli: Cli, block: str, step: str) -
     assert step in " ".join(result.stderr.split())
 
 
+@pytest.mark.slow
 def test_running_cluster_is_ready_after_following_explain(tree: Tree, cli: Cli) -> None:
     tree({"main.tf": CLUSTER % ("HIGH", "standard {}")})
 

@@ -226,6 +226,7 @@ def test_exporter_acls_are_granted_from_a_broker(cli: Cli) -> None:
     assert "User:CN=kafka-exporter" in command
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("allows_everyone", "has_wildcard"), [("true", False), ("false", True)])
 def test_exporter_gets_an_acl_on_all_topics_only_if_they_are_closed(
     cli: Cli, allows_everyone: str, has_wildcard: bool
@@ -252,6 +253,7 @@ def test_unsupported_mechanism_is_explained(cli: Cli) -> None:
     assert "kafka_exporter needs a listener" in result.stderr
 
 
+@pytest.mark.slow
 def test_kubernetes_gets_a_rule_resource(tree: Tree, cli: Cli) -> None:
     tree({"mq.yaml": POD, "kustomization.yaml": "resources: [mq.yaml]\n"})
     result = cli("fix", "--select", "monitoring", "--write")

@@ -117,6 +117,7 @@ def test_only_aligned_files_are_realigned() -> None:
     assert keep_alignment("main.tf", b"a = 1\nlong = 2\n", edited) == edited
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("old", ["2.8.1", "3.7.x.kraft"])
 def test_suggested_versions_exist_in_the_same_mode(old: str) -> None:
     text = advice(audit_terraform(cluster().replace("3.9.x", old)), "kafka-version-unsupported")

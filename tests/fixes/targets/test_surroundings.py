@@ -323,6 +323,7 @@ services:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "files",
     [

@@ -112,6 +112,7 @@ def test_smaller_development_caller_keeps_working_without_edits() -> None:
     assert verdict_of(fixed.left, *production_clusters(fixed.left)) is Verdict.READY
 
 
+@pytest.mark.slow
 def test_input_is_edited_although_shared_authentication_would_break_development() -> None:
     root = call('encryption = "PLAINTEXT"')
     module = cluster(ENCRYPTION) + 'variable "encryption" {}\n'
@@ -173,6 +174,7 @@ def alarm_counts(report: Report) -> list[int]:
     ]
 
 
+@pytest.mark.slow
 def test_only_production_calls_enable_the_alarms_of_a_module() -> None:
     files = {f"{root}/main.tf": call("") for root in ("dev", "prod-eu", "prod-us")}
     files["kafka/main.tf"] = MODULE.replace('"rides"', "terraform.workspace")

@@ -17,6 +17,7 @@ def workflow(job: str, step: str, command: str) -> dict[str, str]:
     return {".github/workflows/cd.yml": text}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("job", "step"),
     [

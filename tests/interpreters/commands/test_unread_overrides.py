@@ -23,6 +23,7 @@ def broken(report) -> set[str]:
     return {finding.rule.id for finding in report.findings if finding.impact == "broken"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("properties", "keys"),
     [

@@ -61,6 +61,7 @@ def stateful_set(init: str, start: str, **environment: str) -> str:
     return yaml.safe_dump_all([workload, seed])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("edit", "status"), EDITS)
 def test_edit_of_a_start_command(edit, status):
     service = {

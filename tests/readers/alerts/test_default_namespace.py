@@ -31,6 +31,7 @@ spec:
     return {f"apps/{path}-{namespace}.yaml": text}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", LAYOUTS)
 @pytest.mark.parametrize(("namespace", "expected"), [("kafka", "met"), ("shop", "not-met")])
 def test_monitor_must_search_the_destination(

@@ -116,6 +116,7 @@ PRECEDENCE = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", range(1, len(PRECEDENCE) + 1))
 def test_variable_precedence(count):
     layers = enumerate(PRECEDENCE[:count], 11)
@@ -151,6 +152,7 @@ def test_role_without_inventory_uses_its_defaults_and_facts():
     assert cluster.nodes[0].settings["num.partitions"].data == "5"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "reason"),
     [

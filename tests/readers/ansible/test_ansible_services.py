@@ -162,6 +162,7 @@ START = "- service: {name: mq, state: started}\n"
 STARTED = WRITE + INSTALL + START
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "tasks",
     [

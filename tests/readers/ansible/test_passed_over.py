@@ -79,6 +79,7 @@ def storage_after(task):
     return statuses_of({**STORED, TASKS: f"{PROJECT[TASKS]}- {task}\n"})["storage"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "task",
     [
@@ -96,6 +97,7 @@ def test_memory_file_system_over_the_logs_leaves_storage_unknown(task):
     assert storage_after(task).startswith("unknown: mount")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "task",
     [

@@ -57,6 +57,7 @@ def replicas(tree):
     return read
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files", REPLACED.values(), ids=REPLACED)
 def test_replaced_default_is_unknown_without_an_inventory(replicas, files):
     assert replicas(files) == "{{ copies }}"

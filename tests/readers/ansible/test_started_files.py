@@ -53,6 +53,7 @@ def zookeeper_hosts(audit: Audit, files: dict[str, str]) -> list[str]:
 
 
 class TestZooKeeper:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("connect", "hosts"),
         [
@@ -302,6 +303,7 @@ class TestContainers:
         assert "console" in [service.name for service in cluster.related_services]
         assert not report.notices
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("task", "storage"),
         [

@@ -202,6 +202,7 @@ def test_edit_of_a_file_that_is_not_shown_is_not_checked(earlier: str) -> None:
     assert ["edits server.properties" in notice.message for notice in notices] == [True]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "tasks",
     [

@@ -136,6 +136,7 @@ def test_deployment_has_expected_findings(deployment: str) -> None:
     assert actual >= EXPECTED[deployment]
 
 
+@pytest.mark.slow
 def test_secured_deployment_only_lacks_a_policy_for_its_scaling_target() -> None:
     found = findings("secured", "terraform")
 
@@ -157,6 +158,7 @@ def test_every_form_gives_the_same_findings(deployment: str, form: str) -> None:
     assert {(rule, subject) for rule, _, subject in missing} <= undecided(deployment, form)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", [form for form in FORMS if form != "terraform"])
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_undecided_checks_match_across_formats(deployment: str, form: str) -> None:
@@ -165,6 +167,7 @@ def test_undecided_checks_match_across_formats(deployment: str, form: str) -> No
     assert {rule for rule, _ in more} <= UNDECIDABLE_RULES.get(form, set())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", sorted(FORMS))
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_nothing_is_left_unread(deployment: str, form: str) -> None:

@@ -138,6 +138,7 @@ class TestBrokers:
         assert len(cluster.nodes) == 3
         assert zone_sizes(cluster).data == {f"eu-central-1{zone}": 30 for zone in "abc"}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("written", "minor"), [("3.8.x", "3.8"), ("3.7.x.kraft", "3.7"), ("2.8.2.tiered", "2.8")]
     )

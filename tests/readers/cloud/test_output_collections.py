@@ -109,6 +109,7 @@ def test_other_collections_are_no_cluster(values: Values) -> None:
     assert not audit_outputs(files).clusters
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options", ["--full -v", "--format=json", "--format=sarif", "--format=html"]
 )
@@ -143,6 +144,7 @@ EXPORTED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "document",
     [

@@ -261,6 +261,7 @@ class TestEnclosingObject:
 
 
 class TestOutputsOfOtherServices:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("values", "not_met", "not_used"),
         [
@@ -320,6 +321,7 @@ def test_stronger_evidence_outranks_names_on_msk(
     assert_result({**MSK, **values}, f"storage {met}", not_met, not_used)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "met", "not_met", "not_used"),
     [

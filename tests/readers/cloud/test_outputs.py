@@ -142,6 +142,7 @@ def test_omitted_arguments_are_not_reported_as_missing(value: object) -> None:
     assert [finding.name for finding in report.findings] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "names"),
     [

@@ -62,6 +62,7 @@ def test_plan_supersedes_state(audit: Audit) -> None:
     assert "terraform.tfstate" not in cluster.files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["terraform.tfstate", "plan.json", "main.tf"])
 def test_explicit_path_is_audited_regardless_of_siblings(audit: Audit, name: str) -> None:
     copy_files_of("plan")

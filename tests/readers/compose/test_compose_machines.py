@@ -37,6 +37,7 @@ def audit_services(*services):
     return statuses, {finding.rule.id for finding in report.findings}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("advertised", "zones"),
     [
@@ -53,6 +54,7 @@ def test_brokers_that_advertise_different_machines_share_no_host(advertised, zon
     assert not rules & ONE_HOST
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "advertised",
     [

@@ -92,6 +92,7 @@ def test_report_states_that_the_defaults_were_used(tree: Tree) -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "changes",
     [
@@ -176,6 +177,7 @@ def test_defaults_that_do_not_show_production_prove_nothing(
     assert statuses("tls") == ["unknown"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "status"),
     [

@@ -23,6 +23,7 @@ def release(own: dict[str, object], version: str = "32.4.3", **others: object) -
     return {"helmfile.yaml": json.dumps({"releases": [item]}, indent=2)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "own", "name", "mode"),
     [

@@ -24,6 +24,7 @@ def fixes(audit: Audit, rule: str, version: str, values: str) -> list[str]:
     return [finding.fix for finding in report.findings]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "values", "advice"),
     [
@@ -42,6 +43,7 @@ def test_advertised_port_is_not_bound(audit: Audit, version: str, values: str, a
     assert advice in fix
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "values"),
     [

@@ -39,6 +39,7 @@ def install(values: str, version: str = "26.11.2") -> None:
     write(Path(), {"Chart.yaml": CHART % version, "values.yaml": "kafka:\n" + indent(values, "  ")})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "expected"),
     [

@@ -28,6 +28,7 @@ def spread(label: str) -> str:
     return f"topologySpreadConstraints: [{{maxSkew: 1, {ZONE}, {selector}}}]"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "values", "status"),
     [
@@ -65,6 +66,7 @@ def test_autoscaler_minimum_replaces_the_replica_count(autoscaler: str, status: 
     assert statuses(f"controller: {{autoscaling: {{hpa: {{{autoscaler}}}}}}}")["quorum"] == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pod", "status"),
     [

@@ -245,6 +245,7 @@ def test_unknown_names_cause_no_findings(old: str, new: str) -> None:
     assert found - expected == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("template", "indent", "rule"),
     [

@@ -100,6 +100,7 @@ def test_values_files_inside_a_remote_chart_are_unavailable(
     assert cluster.nodes[0].replicas.is_known == is_known
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("names", "expected"),
     [
@@ -130,6 +131,7 @@ def generator(directory: str) -> dict[str, str]:
     return {"apps/copy.yaml": resource("ArtifactGenerator", "all", spec={"artifacts": [artifact]})}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "expected"),
     [
@@ -163,6 +165,7 @@ def test_oci_source_may_be_a_known_chart(audit: Audit) -> None:
     assert cluster.nodes[0].replicas.data == 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
@@ -207,6 +210,7 @@ class TestSchema:
     def test_rejected_values_have_no_tick(self, audit: Audit, schema: Any, expected: str) -> None:
         assert status(audit, {SCHEMA: json.dumps(schema)}) == expected
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("files", "expected"),
         [

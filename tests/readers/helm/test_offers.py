@@ -65,6 +65,7 @@ def messages() -> str:
 
 
 class TestMissingValues:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         "expression",
         [

@@ -78,6 +78,7 @@ def broker_counts(report: Report) -> list[int]:
 
 
 class TestLocalSource:
+    @pytest.mark.slow
     @pytest.mark.parametrize("release", [FLUX, ARGO], ids=["flux", "argo"])
     @pytest.mark.parametrize("overlay", [{}, OVERLAY], ids=["loose", "overlay"])
     @pytest.mark.parametrize("path", [".", "apps/eu"])
@@ -125,6 +126,7 @@ class TestValuesFrom:
         "clusters/eu/apps.yaml": flux_kustomization("apps/eu"),
     }
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("overlay", [{}, OVERLAY], ids=["loose", "overlay"])
     @pytest.mark.parametrize(
         "files",
@@ -190,6 +192,7 @@ spec:
 """
     VALUES = "    helm: {valueFiles: [site.yaml]}\n"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("name", "options", "may_install"),
         [

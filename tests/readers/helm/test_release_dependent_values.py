@@ -35,6 +35,7 @@ def rule_passes(tls: str, others: dict[str, str] | None = None) -> bool | None:
     return True if RULE in {each.rule.id for each in report.passed} else None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("condition", "expected"),
     [

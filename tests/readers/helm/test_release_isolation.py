@@ -101,6 +101,7 @@ def test_conventional_values_are_unknown_if_something_adds_others(path: str, tex
     assert ("unreadable", f"{CHART}/values-prod.yaml") in notices()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -212,6 +213,7 @@ def test_values_of_a_public_chart_may_be_layered_too(options: str, status: str) 
     assert statuses("quorum") == ["met", status]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_declared", [False, True])
 def test_alerts_count_for_the_releases_that_render_them(is_declared: bool) -> None:
     write(CHART, {"values-prod-eu.yaml": "alerts: true", "values-prod-us.yaml": "alerts: true"})

@@ -127,6 +127,7 @@ def test_given_values_replace_the_discovered_ones(chart: Path) -> None:
     assert replicas(".", "a.yaml", "b.yaml") == {"charts/events + b.yaml": 6}
 
 
+@pytest.mark.slow
 def test_fix_edits_the_values_of_the_unit(chart: Path) -> None:
     write(Path(), {"values/prod.yaml": f"{size(3)}  autoCreateTopicsEnable: 'true'\n"})
     findings = audit_with_edits(["."], Options(select=("auto-create-topics-enabled",))).findings

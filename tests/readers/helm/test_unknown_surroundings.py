@@ -150,6 +150,7 @@ def test_condition_with_wider_effects_is_not_rendered(body: str) -> None:
     assert rendered(guarded(".Values.zk.auth", body)) is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("values_file", ["values.yaml", "values-prod.yaml"])
 @pytest.mark.parametrize("failing", ["templates/statefulset.yaml", "templates/config.yaml"])
 @pytest.mark.parametrize("home", ["", "https://github.com/bitnami/charts/tree/main/bitnami/kafka"])

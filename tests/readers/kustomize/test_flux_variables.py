@@ -39,6 +39,7 @@ def min_isr(files: dict[str, str]) -> str:
     return f"{value.data} in {value.origins[0].path}" if value.is_known else UNKNOWN
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [

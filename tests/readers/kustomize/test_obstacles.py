@@ -34,6 +34,7 @@ def notice_for(kustomization: str) -> Notice:
     return notice
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kustomization", "advice"),
     [

@@ -59,6 +59,7 @@ def status(snapshot: live.Snapshot, requirement: str = "quorum") -> Status:
     return checklist[requirement].status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["timeout", "unavailable"])
 @pytest.mark.parametrize(
     "second", [(SECOND,), (replace(SECOND, fenced=True),), ()], ids=["listed", "fenced", "omitted"]

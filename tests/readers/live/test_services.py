@@ -69,6 +69,7 @@ def probed(listener: str, *, is_open: bool) -> live.Snapshot:
     return replace(msk("CLIENT_SECURE"), probes=(probe,))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("snapshot", "expected"),
     [

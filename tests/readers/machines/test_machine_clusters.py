@@ -69,6 +69,7 @@ def test_unknown_count_leaves_the_settings_known() -> None:
     assert (statuses["quorum"], statuses["zones"], statuses["tls"]) == ("unknown", "unknown", "met")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("instance_type", "directory", "status"),
     [

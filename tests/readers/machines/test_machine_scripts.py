@@ -174,6 +174,7 @@ def test_topics_and_mount_points_belong_to_the_machine():
     assert [(topic.name, topic.replicas.data) for topic in setup.topics] == [("orders", 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "steps",
     [

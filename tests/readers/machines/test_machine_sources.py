@@ -152,6 +152,7 @@ def test_imported_value_in_a_join_is_unknown(audit: Audit) -> None:
     assert "invalid-value" not in {item.rule.id for item in audit().findings}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("default", ['default = "correct horse"', ""])
 def test_secret_is_neither_printed_nor_loses_the_script(
     audit: Audit, cli: Cli, default: str
@@ -177,6 +178,7 @@ def test_script_that_no_machine_runs_is_one_node(audit: Audit) -> None:
     assert not report.notices
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files", [terraform(), {"install.sh": boot_script(1, "a")}])
 def test_fix_edits_no_script(tree: Tree, cli: Cli, files: dict[str, str]) -> None:
     files = {path: text.replace("replicas=2", "replicas=1") for path, text in files.items()}

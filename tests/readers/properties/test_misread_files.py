@@ -56,6 +56,7 @@ def test_tag_is_no_listener_name(audit: Audit, lines: str, tag: str) -> None:
     assert tag in str(tls.values["reason"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "status"),
     [

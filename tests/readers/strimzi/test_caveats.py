@@ -52,6 +52,7 @@ def test_no_wildcard_classifies_a_new_field(parent: str) -> None:
     assert name.endswith(".bypass")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("annotations", "expected"),
     [

@@ -98,6 +98,7 @@ def test_fix_leaves_one_lag_exporter(
     assert monitoring_status() == "met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "text", "is_reported"),
     [

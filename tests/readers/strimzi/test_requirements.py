@@ -31,6 +31,7 @@ def pool(name: str, roles: str, changes: dict[str, object] | None = None) -> dic
     return resource("KafkaNodePool", {**identity, **(changes or {})})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("authorization", "expected"),
     [
@@ -86,6 +87,7 @@ def test_topic_counts_in_the_watched_namespace(operator: str, namespace: str, st
     assert audit_example_with(kafka, topic).get("replication") == status
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("roles", ["broker", "broker controller"])
 def test_spread_must_not_count_dedicated_controllers(cli: Cli, roles: str) -> None:
     controllers = pool("voters", "controller")
@@ -129,6 +131,7 @@ def with_shared_spread(version: str, pool_template: object) -> dict[str, str]:
     return audit_example_with(resource("Kafka", changes), nodes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "pool_template", "expected"),
     [
@@ -168,6 +171,7 @@ def volume(storage_class: str, size: str) -> dict[str, object]:
     return {"kind": "PersistentVolume", "spec": spec}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("storage", "is_too_small"),
     [
@@ -263,6 +267,7 @@ def test_pods_of_a_pool_have_its_labels_and_not_those_of_the_kafka() -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scope", "expected"),
     [
@@ -314,6 +319,7 @@ def test_name_from_kubernetes_is_reported_and_costs_no_requirement() -> None:
     assert len(fixes_of("strimzi-field-misplaced")) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("replicas", "is_reported"), [(0, False), (1, True)])
 def test_ephemeral_pool_counts_only_with_replicas(replicas: int, is_reported: bool) -> None:
     spare = pool(

@@ -113,6 +113,7 @@ def test_volume_size_is_a_quantity(size: str, expected: str) -> None:
     assert finding_codes({"kafka.yaml": kafka("") + pool(size=size)}) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("api", ["v1beta2", "v1"])
 @pytest.mark.parametrize(
     ("requests", "limits", "expected"),
@@ -160,6 +161,7 @@ def test_topic_accepts_a_list() -> None:
 TWO_HOSTS = "{broker: 3, host: a.example}, {broker: 4, host: b.example}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "replicas", "expected"),
     [
@@ -186,6 +188,7 @@ RESERVED = "{metadata: {labels: {strimzi.io/team: a}}}"
 RACK = "rack: {topologyKey: zone}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("shared", "own", "expected"),
     [
@@ -326,6 +329,7 @@ def pinned(path: str, constraint: str) -> dict[str, str]:
     return {path: PINS[path].replace("CHART", "strimzi-kafka-operator").replace("PIN", constraint)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", PINS)
 @pytest.mark.parametrize(("pin", "expected"), [("0.51.0", ""), ("1.0.1", "version-removed")])
 def test_pin_decides_whether_api_is_served(path: str, pin: str, expected: str) -> None:

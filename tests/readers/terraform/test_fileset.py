@@ -45,6 +45,7 @@ def check_fileset(directory: str, pattern: str, expected: list[str]) -> CommandR
     return run_cli("check", "--select=replication-factor-below-two", "--format=json", files=files)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("directory", "pattern"), MATCHES)
 def test_matching_files(directory: str, pattern: str) -> None:
     assert check_fileset(directory, pattern, MATCHES[directory, pattern]).status == 1

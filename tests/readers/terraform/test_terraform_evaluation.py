@@ -68,6 +68,7 @@ def test_irrelevant_unknown_operand_is_ignored(
     assert plain(value) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "reason"),
     [

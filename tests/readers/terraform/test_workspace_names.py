@@ -152,6 +152,7 @@ def new_findings(cli: Cli, base: dict[str, str], head: dict[str, str]) -> set[tu
     return {(item["cluster"], item["rule"]) for item in report["findings"] if item["new"]}
 
 
+@pytest.mark.slow
 def test_edit_affects_only_the_entry_of_its_workspace(cli: Cli) -> None:
     base = module('"TLS"') | {".kafkalint.yaml": TWO_ENTRIES}
 
@@ -168,10 +169,12 @@ def test_each_revision_has_its_own_workspace(cli: Cli) -> None:
     assert ("a", "client-listener-plaintext") in new_findings(cli, base, head)
 
 
+@pytest.mark.slow
 def test_first_entries_describe_what_is_deployed(cli: Cli) -> None:
     assert not new_findings(cli, module(), {".kafkalint.yaml": TWO_ENTRIES})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "effects"), [(", workspace: prod", [("deletes-data", True)]), ("", [])]
 )

@@ -61,6 +61,7 @@ class Page(HTMLParser):
             self.text += data
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("given", [report(), running.report(), Report("test", "--env")])
 def test_the_page_is_whole_and_needs_nothing_else(given: Report) -> None:
     page = Page(given)
@@ -113,6 +114,7 @@ def test_findings_of_custom_rules_are_shown(audit: Audit, checkout: Path) -> Non
     assert "topics-appear-by-accident" in text
 
 
+@pytest.mark.slow
 def test_matrix_comes_first_and_unknown_is_not_green(audit: Audit, checkout: Path) -> None:
     source = Page(audit(paths=[str(checkout / "examples/webshop")])).source
     matrix = source.partition("<tbody>")[2].partition("</tbody>")[0]
@@ -170,6 +172,7 @@ def test_header_has_scope_matrix_and_exceptions_also_for_one_cluster(
     assert re.search(r"Scope:.*1 cluster.*Read on: \d{4}-.*Quorum.*no exceptions", header, re.S)
 
 
+@pytest.mark.slow
 def test_topics_at_risk_are_bounded_and_the_rest_is_counted(audit: Audit) -> None:
     topics = (TOPIC % numbers for numbers in enumerate([1] * 53 + [3] * 2))
     files = {"kafka.yaml": KAFKA + "".join(topics)}

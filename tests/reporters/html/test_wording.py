@@ -56,6 +56,7 @@ def test_every_text_with_an_option_has_a_replacement(checkout: Path) -> None:
     assert list(filter(names_option, texts)) == []
 
 
+@pytest.mark.slow
 def test_every_replacement_is_used(checkout: Path) -> None:
     data = checkout / "schemas/data"
     files = [data / f"{name}.yaml" for name in ("phrases", "requirements", "ko", "effects")]

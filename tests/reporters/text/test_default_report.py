@@ -95,6 +95,7 @@ def test_entries_stand_under_their_cluster() -> None:
         assert "fails tls" in entry(section, "no-client-authentication")
 
 
+@pytest.mark.slow
 def test_every_entry_has_its_fix_however_many_there_are() -> None:
     files = {f"{name}/kafka.yaml": STRIMZI.replace("inside", name) for name in "abcdefghijkl"}
 
@@ -185,6 +186,7 @@ def test_other_row_has_the_worst_message_and_counts_the_rest() -> None:
     assert other.endswith("(and 1 more)")
 
 
+@pytest.mark.slow
 def test_matrix_has_a_column_for_other_findings_only_if_one_needs_it(checkout: Path) -> None:
     for name in ("eu", "us"):
         shutil.copytree(checkout / "examples/vms", name)
@@ -357,6 +359,7 @@ def test_lone_property_file_does_not_show_the_number_of_brokers() -> None:
     assert "broker" not in heading
 
 
+@pytest.mark.slow
 def test_sound_cluster_without_alerts_is_good_news(checkout: Path) -> None:
     brokers = (checkout / "examples/vms").glob("kafka-*/server.properties")
     text = check_output({f"{path.parent.name}/{path.name}": path.read_text() for path in brokers})
@@ -367,6 +370,7 @@ def test_sound_cluster_without_alerts_is_good_news(checkout: Path) -> None:
     assert "to decide: " in check_output({"dev/compose.yml": COMPOSE}, "--full")
 
 
+@pytest.mark.slow
 def test_development_clusters_have_rows_up_to_ten() -> None:
     text = check_output({f"dev/{number}/compose.yml": COMPOSE for number in range(12)})
     assert "\ndevelopment (assumed: its path contains 'dev'; see --env)\n" in text
@@ -419,6 +423,7 @@ listener.security.protocol.map=PEERS:PLAINTEXT,APPS:PLAINTEXT
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "rule", "quoted"),
     [

@@ -136,6 +136,7 @@ def test_kustomize_base_has_no_default_values(checkout: Path) -> None:
     assert "with the default values" not in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("directory", "width", "heading"),
     [
@@ -154,6 +155,7 @@ def test_matrix_fits_the_terminal(directory: str, width: int, heading: str) -> N
     assert f"{directory}/compose.yml" in "".join(line.removeprefix("… ") for line in lines)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("directory", "name"),
     [

@@ -185,6 +185,7 @@ def test_distant_alerts_are_named_with_the_entry_that_attaches_them(cli: Cli) ->
     assert "roles/metrics/files/rules/kafka.yml" in attached["clusters"][0]["files"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command", [["check", "--full"], ["explain", "zones", "."], ["fix", "--new"]]
 )

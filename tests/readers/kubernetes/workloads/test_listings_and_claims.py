@@ -65,6 +65,7 @@ APART = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("volume", "claim", "placement", "is_shared"),
     [
