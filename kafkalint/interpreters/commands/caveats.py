@@ -44,7 +44,7 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
     is_split = _may_split_quorum(effects, cluster)
 
     for effect, is_own in effects.items():
-        kind: CaveatKind = "unevaluated" if is_own else "minor"
+        kind = _kind(is_own)
         broken = {*effect.breaks, *_broken_durability(effect, cluster)}
         if is_open and effect.public_operations:
             broken.add("acls")
@@ -58,6 +58,11 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
         if broken:
             requirements = tuple(name for name in REQUIREMENT_IDS if name in broken)
             yield Caveat(effect.program, effect.origin, requirements, kind)
+
+
+def _kind(is_own: bool) -> CaveatKind:
+    """Return the kind for a command. One outside the cluster's files fails no pull request."""
+    return "unevaluated" if is_own else "minor"
 
 
 def started_file(start: CommandEffect, files: Iterable[str]) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
-from ipaddress import ip_network
+from ipaddress import IPv4Address, ip_network
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback, parsed_ip
 from kafkalint.core.package_data import json_table
@@ -551,7 +551,7 @@ def binds_foreign_address(node: Node, endpoint: Endpoint) -> bool:
     if node.pod is not None or node.container.may_be_named(host):
         return False
     address = parsed_ip(host)
-    if address is None or address.version != 4:
+    if not isinstance(address, IPv4Address):
         others = (other.container for other in node.cluster.nodes if other is not node)
         return any(host in map(str.lower, container.names) for container in others if container)
     ports = node.container.ports
