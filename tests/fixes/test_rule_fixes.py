@@ -11,17 +11,13 @@ from .deployments import EVERYTHING, Deployment, deployments
 
 pytestmark = pytest.mark.conformance
 
-RULES = catalogue.built_in()
-DEPLOYMENTS = [*deployments(RULES)]
+DEPLOYMENTS = [*deployments(catalogue.built_in())]
 assert DEPLOYMENTS
 
 
 @pytest.mark.parametrize("deployment", DEPLOYMENTS, ids=lambda deployment: deployment.name)
-def test_fix_resolves_the_example_without_new_findings(
-    tree: Tree, deployment: Deployment, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_fix_resolves_the_example_without_new_findings(tree: Tree, deployment: Deployment) -> None:
     rule, example, files, _ = deployment
-    monkeypatch.setattr(catalogue, "built_in", lambda: RULES)  # Loading the rules is slow.
     tree(files)
     rule_findings = deployment.check({}, rule.id).active  # A pedantic rule runs only if selected.
     if not rule_findings:

@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 
 import pytest
@@ -14,9 +13,6 @@ from harness.pytest_support import require_kafka, skip_or_fail
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, TOOLS, Release
 from harness.secured import SecuredCluster, secured_cluster
 from harness.tools import Tools
-
-from kafkalint.engine.rules import catalogue
-from kafkalint.engine.rules.rule import Rule
 
 HERE = Path(__file__).parent
 SLOWEST_FILES = (
@@ -93,20 +89,6 @@ def persistent_directory() -> Iterator[Path]:
             yield directory
     except UnavailableError as reason:
         skip_or_fail(f"the cluster was not run, because {reason}")
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _cache_rules() -> Iterator[None]:
-    """Cache the built-in rules, because loading them would dominate the thousands of audits."""
-    rules = _built_in_rules()
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(catalogue, "built_in", lambda: [*rules])
-        yield
-
-
-@cache
-def _built_in_rules() -> tuple[Rule, ...]:
-    return tuple(catalogue.built_in())
 
 
 @pytest.fixture(autouse=True)

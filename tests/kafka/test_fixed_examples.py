@@ -5,6 +5,7 @@ belongs to, and once by all rules together.
 """
 
 import contextlib
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from contextlib import closing
 from pathlib import Path
@@ -38,6 +39,10 @@ class Variant(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.deployment.name}, {self.name}"
+
+
+type NodeFile = tuple[Variant, str]
+"""A variant, and the server.properties of one of its nodes."""
 
 
 @pytest.fixture(scope="module")
@@ -89,16 +94,21 @@ def test_compose_loads_examples_before_and_after_fixes(variants: list[Variant]) 
     add_to_summary(f"Compose's loader accepts {len(projects)} original and fixed examples")
 
 
+@pytest.fixture(scope="module")
+def nodes_by_release(variants: list[Variant]) -> dict[Release, list[NodeFile]]:
+    """Return the fully known nodes of all variants, by the release that validates them."""
+    nodes = defaultdict(list)
+    for variant in variants:
+        for node in _fully_known_nodes(variant):
+            nodes[_release_for(node)].append((variant, _properties_text(node)))
+    return nodes
+
+
 @pytest.mark.parametrize("release", [NEWEST, LAST_WITH_ZOOKEEPER], ids=str)
 def test_fixes_cause_no_new_kafka_startup_error(
-    variants: list[Variant], release: Release, tmp_path: Path
+    nodes_by_release: Mapping[Release, list[NodeFile]], release: Release, tmp_path: Path
 ) -> None:
-    nodes = [
-        (variant, _properties_text(node))
-        for variant in variants
-        for node in _fully_known_nodes(variant)
-        if _release_for(node) == release
-    ]
+    nodes = nodes_by_release[release]
     texts = list(dict.fromkeys(text for _, text in nodes))
     assert len(texts) > 30
     with closing(Jvm(require_kafka(release), tmp_path / "log")) as jvm:
