@@ -6,6 +6,20 @@ from ready_clusters import example
 
 MANIFESTS = example("strimzi", "kafka")
 IN_ROOT = example("strimzi")
+HOST = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    network_mode: host
+    environment:
+      KAFKA_NODE_ID: ID
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@192.0.2.1:9093,2@192.0.2.2:9093,3@192.0.2.3:9093
+"""
+HOSTS = {
+    f"prod/host-{number}/compose.yml": HOST.replace(": ID", f": {number}") for number in (1, 2, 3)
+}
+WITH_UNUSED_VARIABLE = STACK | {"infra/bus/owner.tf": 'variable "owner" { default = "a" }\n'}
 APPLICATION = {"pom.xml": "<project/>\n"}
 WORKFLOW = ".github/workflows/deploy.yml"
 
@@ -71,6 +85,13 @@ REVIEWED = {
     "windows script": (MANIFESTS, "kafka/up.ps1", "a\n", "b\n"),
     "list of what is applied": (MANIFESTS, ".sourceignore", "/*\n!/kafka/\n", "/*\n!/web/\n"),
     "variable file": (STACK, "settings/live.tfvars", "copies = 3\n", "copies = 1\n"),
+    "used variable beside an unused one": (
+        WITH_UNUSED_VARIABLE,
+        "settings/live.tfvars",
+        'copies = 3\nowner = "a"\n',
+        'copies = 1\nowner = "b"\n',
+    ),
+    "beside the directories of the nodes": (HOSTS, "prod/roll.sh", "up\n", "down\n"),
 }
 PASSED = {
     "comment": (MANIFESTS, "kafka/apply.sh", "apply\n", "# Run it twice.\n\napply # now\n"),
@@ -107,6 +128,12 @@ PASSED = {
         f"{INSTALL} --set threads=16\n",
     ),
     "variables of another module": (STACK, "settings/live.tfvars", "size = 3\n", "size = 1\n"),
+    "unused variable": (
+        WITH_UNUSED_VARIABLE,
+        "settings/live.tfvars",
+        'copies = 3\nowner = "a"\n',
+        'copies = 3\nowner = "b"\n',
+    ),
 }
 
 

@@ -274,6 +274,29 @@ def test_broken_file_withholds_the_irreversible_step():
     assert "Next" not in result.stdout
 
 
+@pytest.mark.parametrize(
+    ("brokers", "controllers", "step", "is_offered"),
+    [
+        ([OLD], [], "controllers", True),
+        ([OLD + "inter.broker.protocol.version=3.8"], [], "protocol-3.9", False),
+        ([OLD], [MIGRATING] * 2, "copy-metadata", True),
+        ([JOINED], [MIGRATING] * 2, "brokers-to-kraft", False),
+        ([KRAFT], [MIGRATING] * 2, "finalize", False),
+        ([KRAFT], [FINAL] * 2, "release", False),
+    ],
+)
+def test_unread_file_leaves_only_steps_that_can_be_undone(brokers, controllers, step, is_offered):
+    write_nodes(brokers, controllers)
+    assert upgrade()[1]["next"] == step
+    write(Path(), {"prod/compose.yml": "services:\n  kafka: {image: apache/kafka:3.9.1\n"})
+
+    status, cluster, _ = upgrade()
+
+    assert (status, cluster["result"]) == (3, "unknown")
+    assert cluster["next"] == (step if is_offered else None)
+    assert bool(cluster["edits"]) == is_offered
+
+
 @pytest.mark.parametrize("output", ["--format=text", "--format=json", "--lang=ko"])
 def test_no_secret_is_printed(output):
     secrets = (

@@ -13,7 +13,10 @@ PEERS = {number: f"zk-{number}.example.net:2888:3888" for number in (1, 2, 3)}
 
 
 class Nodes(NamedTuple):
-    """A cluster with a letter for each node: Z(ooKeeper mode), M(igration mode) or K(Raft)."""
+    """A cluster with a letter for each node: Z(ooKeeper mode), M(igration mode) or K(Raft).
+
+    A broker with F has the flag of migration mode, but no addresses of controllers.
+    """
 
     brokers: str
     controllers: str = ""
@@ -31,13 +34,13 @@ def broker_settings(nodes: Nodes, number: int, mode: str) -> dict[str, str]:
         "advertised.listeners": f"PLAINTEXT://kafka-{number}.example.net:9092",
         "log.dirs": "/var/lib/kafka/data",
     }
-    if mode != "Z":
+    if mode in "MK":
         settings |= quorum_settings(nodes)
     if mode == "K":
         return settings | {"process.roles": "broker"}
     settings["zookeeper.connect"] = ZOOKEEPER
     settings["inter.broker.protocol.version"] = nodes.protocol
-    return settings | ({FLAG: "true"} if mode == "M" else {})
+    return settings | ({FLAG: "true"} if mode in "MF" else {})
 
 
 def controller_settings(nodes: Nodes, number: int, mode: str) -> dict[str, str]:
@@ -220,6 +223,7 @@ NODE_CHANGES = {
     "all at once": (START, RETIRED, SKIPPED),
     "5 before 4": (WAITING, DUAL_WRITE, SKIPPED),
     "5 before the end of 4": (Nodes("MMZ", "MMM"), Nodes("KMM", "MMM"), SKIPPED),
+    "5 while a broker lacks the quorum": (Nodes("MMF", "MMM"), Nodes("KMF", "MMM"), SKIPPED),
     "new KRaft broker with 4": (WAITING, Nodes("MMMK", "MMM"), SKIPPED),
     "6 before 5": (HYBRID, Nodes("MMM", "KKK"), EARLY_END),
     "6 with 5": (Nodes("KKM", "MMM"), FINALIZED, EARLY_END),

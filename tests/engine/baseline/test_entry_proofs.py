@@ -242,6 +242,17 @@ def test_entry_that_only_a_given_policy_causes_is_kept(tree: Tree, update: Updat
     assert entries("min-isr-too-low")
 
 
+def test_entry_is_kept_if_its_declaration_does_not_apply(tree: Tree, update: Update) -> None:
+    declaration = "clusters: {orders: {path: ., variables: {copies: 1}}}"
+    tree({"a/main.tf": STACK, "a/.kafkalint.yaml": declaration})
+    run_cli(*CHECK, "a", *WRITE)
+    (entry,) = entries(REPLICAS)
+
+    update(".")
+
+    assert entries(REPLICAS) == [entry]
+
+
 def test_entry_of_another_value_in_the_environment_is_kept(
     tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> None:

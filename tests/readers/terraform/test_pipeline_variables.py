@@ -173,6 +173,21 @@ def test_command_in_a_string_gets_the_values_of_its_module(tree: Tree, text: str
     assert unmet_requirements() == DURABILITY_UNKNOWN
 
 
+@pytest.mark.parametrize(
+    ("options", "is_met"),
+    [
+        ("-var-file=live.tfvars -var copies=3", True),
+        ("-var copies=3 -var-file=live.tfvars", False),
+    ],
+)
+def test_variable_file_replaces_only_an_earlier_value(
+    tree: Tree, options: str, is_met: bool
+) -> None:
+    tree({**STACK, "infra/bus/live.tfvars": "copies = 1\n", "up.sh": f"{APPLY} {options}\n"})
+
+    assert ("replication" not in unmet_requirements()) == is_met
+
+
 def test_last_variable_file_tells_the_deployments_apart(tree: Tree, cli: Cli) -> None:
     shared = f"{APPLY} -var-file=sizes.tfvars"
     script = f"{shared} -var-file=east.tfvars -var copies=1\n{shared} -var-file=west.tfvars\n"
