@@ -1,3 +1,3 @@
 """Check whether an Apache Kafka deployment is ready for production."""
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"

@@ -7,6 +7,7 @@ failure here means that an upgrade breaks the users' own files.
 
 import json
 import shutil
+from collections.abc import Iterator
 from pathlib import Path
 
 import jsonschema
@@ -14,11 +15,13 @@ import pytest
 from directories import CHECKOUT
 from invocation import Cli, CommandResult
 
+from kafkalint.knowledge import versions
 from kafkalint.readers.live.snapshot import from_json, to_json
 
 STORED = Path(__file__).parent
 RELEASE = STORED / "0.1.0"
 POLICY_RELEASE = STORED / "0.2.0"
+MIGRATION_RELEASE = STORED / "0.3.0"
 DEPLOYMENTS = CHECKOUT / "tests" / "deployments"
 PLATFORMS = sorted(path.stem for path in (RELEASE / "baselines").iterdir())
 WITH_BASELINE = ("--baseline", "baseline.json", "--format", "json")
@@ -30,6 +33,22 @@ REGROUPED = {
     "topic-stack": set(),
 }
 """The deployments that were several clusters in 0.1.0, with the problems of only their parts."""
+
+RUNS_WITH_INPUTS = {
+    "broker --kafka-version 3.5": "kafka-version-unsupported",
+    "compose --var-file given/east": "unclean-leader-election-enabled",
+    "compose --var-file given/west": "unclean-leader-election-enabled",
+    "chart --values given/small.yaml": "replication-factor-below-two",
+    "stack --tf-var-env": "replication-factor-below-two",
+}
+"""The runs that wrote the baseline of `given-inputs`, with the rule that each one selected."""
+
+OUTPUTS = {
+    "show-topics": "show topics topic-stack",
+    "show-settings": "show settings topic-stack --key min.insync.replicas",
+    "show-diff": "show diff topic-stack/brokers given-inputs/compose",
+    "upgrade": "upgrade given-inputs/broker --kafka-version 3.9",
+}
 
 
 def assert_all_accepted(result: CommandResult) -> None:
@@ -116,10 +135,59 @@ def test_policy_and_scoped_suppressions_mean_the_same(cli: Cli) -> None:
     assert versions == {"ledger": "3.9", "rehearsal": "3.6"}
 
 
-def test_snapshot_keeps_every_field() -> None:
-    stored = (RELEASE / "snapshot.json").read_bytes()
+class TestBaselineWithInputs:
+    @pytest.fixture(autouse=True)
+    def deployment(self, cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
+        shutil.copytree(STORED / "deployments" / "given-inputs", ".", dirs_exist_ok=True)
+        shutil.copy(MIGRATION_RELEASE / "baseline-with-inputs.json", "baseline.json")
+        monkeypatch.setenv("TF_VAR_copies", "1")
+
+    @pytest.mark.parametrize("run", RUNS_WITH_INPUTS)
+    def test_it_accepts_the_finding_of_each_run(self, cli: Cli, run: str) -> None:
+        report = cli("check", "--env", "production", *run.split(), *WITH_BASELINE).json
+
+        accepted = [finding["rule"] for finding in report["findings"] if not finding["new"]]
+        assert accepted == [RUNS_WITH_INPUTS[run]]
+
+    def test_run_without_the_inputs_prunes_nothing(self, cli: Cli) -> None:
+        stored = stored_entries()
+
+        cli("check", "--env", "production", *WITH_BASELINE, "--prune-baseline")
+
+        assert stored_entries() == stored
+
+    @pytest.mark.slow
+    def test_runs_with_the_same_inputs_prune_what_is_fixed(self, cli: Cli) -> None:
+        Path("given/east").write_text("UNCLEAN=false\n")
+        Path("given/west").write_text("UNCLEAN=false\n")
+        Path("given/small.yaml").write_text("copies: 3\n")
+        stack = Path("stack/main.tf")
+        stack.write_text(stack.read_text().replace("var.copies", "var.copies + 2"))
+
+        for run in RUNS_WITH_INPUTS:
+            _path, *options = run.replace("3.5", versions.NEWEST).split()
+            cli("check", "--env", "production", *options, *WITH_BASELINE, "--prune-baseline")
+
+        assert stored_entries() == []
+
+
+@pytest.mark.parametrize(
+    "path",
+    [RELEASE / "snapshot.json", MIGRATION_RELEASE / "migration-snapshot.json"],
+    ids=lambda path: path.name,
+)
+def test_snapshot_keeps_every_field(path: Path) -> None:
+    stored = path.read_bytes()
 
     assert json.loads(to_json(from_json(stored))) == json.loads(stored)
+
+
+def test_snapshot_of_a_migration_has_the_same_next_step(cli: Cli) -> None:
+    shutil.copy(MIGRATION_RELEASE / "migration-snapshot.json", "snapshot.json")
+
+    [cluster] = cli("upgrade", "--from-snapshot=snapshot.json", "--format=json").json["clusters"]
+
+    assert (cluster["phase"], cluster["next"]) == ("hybrid", "brokers-to-kraft")
 
 
 def test_baseline_of_a_snapshot_accepts_built_in_and_custom_findings(cli: Cli) -> None:
@@ -139,3 +207,29 @@ def test_report_still_matches_the_schema() -> None:
     schema = json.loads((CHECKOUT / "schemas" / "report.schema.json").read_bytes())
 
     jsonschema.validate(json.loads((RELEASE / "report.json").read_bytes()), schema)
+
+
+def fields(value: object, path: str = "") -> Iterator[str]:
+    """Yield the path of each key in a JSON value, without the indexes of lists."""
+    if isinstance(value, list):
+        for item in value:
+            yield from fields(item, path)
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            yield f"{path}/{key}"
+            yield from fields(item, f"{path}/{key}")
+
+
+@pytest.mark.parametrize(
+    "path", sorted((MIGRATION_RELEASE / "outputs").iterdir()), ids=lambda path: path.name
+)
+def test_output_keeps_its_fields_and_columns(cli: Cli, path: Path) -> None:
+    shutil.copytree(STORED / "deployments", ".", dirs_exist_ok=True)
+    stored = path.read_text(encoding="utf-8")
+
+    result = cli(*OUTPUTS[path.stem].split(), "--format", path.suffix.removeprefix("."))
+
+    if path.suffix == ".csv":
+        assert result.stdout.startswith(stored.splitlines()[0])
+    else:
+        assert set(fields(json.loads(stored))) <= set(fields(result.json))
