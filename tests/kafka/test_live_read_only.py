@@ -46,20 +46,16 @@ _DECISION = re.compile(r"Principal = User:operator is Allowed operation = (\w+) 
 @pytest.fixture(scope="module")
 def secured(newest_kafka: Kafka, directory: Path) -> Iterator[SecuredCluster]:
     """Yield a cluster with a topic and two groups that logs every request and ACL decision."""
-    options = " ".join(f"-Dorg.slf4j.simpleLogger.log.{name}=debug" for name in DEBUG_LOGGERS)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("JDK_JAVA_OPTIONS", options)
-        with secured_cluster(newest_kafka, directory) as secured:
-            cluster = secured.cluster
-            cluster.create_topics(NewTopic("orders", 2, 1))
-            produce(cluster, "orders", 1)
-            members = [
-                join_group(cluster, name, name, "orders") for name in ("classic", "consumer")
-            ]
-            cluster.wait_for_groups(classic=STABLE, consumer=STABLE)
-            yield secured
-            for consumer in members:
-                consumer.close()
+    options = tuple(f"-Dorg.slf4j.simpleLogger.log.{name}=debug" for name in DEBUG_LOGGERS)
+    with secured_cluster(newest_kafka, directory, java_options=options) as secured:
+        cluster = secured.cluster
+        cluster.create_topics(NewTopic("orders", 2, 1))
+        produce(cluster, "orders", 1)
+        members = [join_group(cluster, name, name, "orders") for name in ("classic", "consumer")]
+        cluster.wait_for_groups(classic=STABLE, consumer=STABLE)
+        yield secured
+        for consumer in members:
+            consumer.close()
     add_to_summary(f"Kafka {newest_kafka.release}: request and authorizer logs of whole audits")
 
 

@@ -325,10 +325,30 @@ def cluster_state(cluster: Cluster) -> Any:
     )
 
 
-def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, directory: Path) -> None:
+def test_unauthenticated_listener_serves_anonymous_clients(snapshot: Snapshot) -> None:
+    probes = [probe for probe in snapshot.probes or () if not probe.is_quorum]
+    assert [probe.listener for probe in probes] == ["PLAINTEXT"] * 3
+    for probe in probes:
+        assert probe.protocol == "PLAINTEXT"
+        assert probe.reachable is probe.accepts_unauthenticated is True
+        assert probe.tls_versions is probe.chain is None
+
+
+@pytest.fixture(scope="module")
+def zookeeper_snapshot(kafka39: Kafka, directory: Path) -> Snapshot:
     with zookeeper_cluster(kafka39, directory / "zookeeper", brokers=2) as cluster:
         cluster.create_topics(NewTopic("orders", 2, 2))
-        snapshot = snapshot_as(cluster.client_config, directory)
+        return snapshot_as(cluster.client_config, directory)
+
+
+def test_unauthenticated_zookeeper_answers_the_probe(zookeeper_snapshot: Snapshot) -> None:
+    ports = zookeeper_snapshot.open_ports or ()
+    assert {port.service: port.answers for port in ports} == {"zookeeper": True, "jmx": None}
+    assert not any(port.rejects_anonymous for port in ports)
+
+
+def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, zookeeper_snapshot: Snapshot) -> None:
+    snapshot = zookeeper_snapshot
     assert snapshot.refusals == ()
     assert snapshot.complete
     assert snapshot.quorum is None

@@ -170,7 +170,7 @@ def broker(newest_kafka: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Ite
     cluster = Cluster(newest_kafka, [node])
     cluster.start_nodes([1])
     yield cluster
-    cluster.kill_all()
+    cluster.discard()
 
 
 def broken_findings(case: Case) -> list[Finding]:

@@ -1,4 +1,5 @@
 import java.io.BufferedReader;
+import java.io.FileOutputStream;
 import java.io.FileReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -11,6 +12,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import org.apache.kafka.common.security.ssl.SslFactory;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
 import org.apache.kafka.common.utils.Utils;
+import scala.Option;
 
 /**
  * Runs Kafka's classes on command. Each line of the standard input is a command with
@@ -43,6 +46,8 @@ import org.apache.kafka.common.utils.Utils;
  * format  ARGUMENT...     run StorageTool format
  * start   FILE SECONDS    start the server that kafka.Kafka would start
  * stop    SECONDS         shut the server down gracefully
+ * discard SECONDS         shut a KRaft server down without waiting for its controller
+ * log     FILE            append all further output to another file
  * run     CLASS ARGUMENT  run another program's main method in the background
  * jmx     BEAN ATTRIBUTE  read a JMX attribute
  * connect FILE            describe the cluster with a client.properties, as Kafka's tools do
@@ -110,6 +115,13 @@ public final class Driver {
                 return "ok";
             case "stop":
                 runWithTimeout(Integer.parseInt(command[1]), Driver::stop);
+                return "ok";
+            case "discard":
+                runWithTimeout(Integer.parseInt(command[1]), Driver::discard);
+                return "ok";
+            case "log":
+                System.setErr(new PrintStream(new FileOutputStream(command[1], true), true));
+                System.setOut(System.err);
                 return "ok";
             case "run":
                 Method main = Class.forName(command[1]).getMethod("main", String[].class);
@@ -231,6 +243,17 @@ public final class Driver {
         }
         server = null;
         exitAttempt = new CompletableFuture<>();
+    }
+
+    private static void discard() throws Exception {
+        Method accessor = server.getClass().getDeclaredMethod("broker");
+        accessor.setAccessible(true);
+        Option<?> broker = (Option<?>) accessor.invoke(server);
+        if (broker.isDefined()) {
+            Method shutdown = broker.get().getClass().getMethod("shutdown", Duration.class);
+            shutdown.invoke(broker.get(), Duration.ZERO);
+        }
+        stop();
     }
 
     /** Runs an action in a thread, and waits until it returns, throws, or Kafka tries to exit. */

@@ -19,6 +19,7 @@ from confluent_kafka.admin import (
 )
 from kafka.protocol.metadata import MetadataRequest
 
+from harness import jvm_pool
 from harness.acls import ANY_ACL
 from harness.archive import CLUSTER_ID
 from harness.installation import Kafka
@@ -234,7 +235,7 @@ class Cluster:
         pending = []
         for node in map(self.nodes.__getitem__, ids):
             node.directory.mkdir(parents=True, exist_ok=True)
-            node.jvm = Jvm(self.kafka, node.directory / "log", *node.java_options)
+            node.jvm = jvm_pool.acquire(self.kafka, node.directory / "log", *node.java_options)
             pending.append((node.jvm, self._send_start_commands(node, node.jvm)))
         for jvm, commands in pending:
             for command in commands:
@@ -284,9 +285,13 @@ class Cluster:
         for node_id in ids:
             self.jvm_of(node_id).kill()
 
-    def kill_all(self) -> None:
-        """Kill all nodes, which is faster than a graceful shutdown."""
-        self.kill(*(node.id for node in self.nodes.values() if node.jvm))
+    def discard(self) -> None:
+        """End all nodes for good, without a graceful shutdown. Later clusters get their JVMs."""
+        started = [node for node in self.nodes.values() if node.jvm]
+        self.kill(*(node.id for node in started if not node.is_kraft))
+        jvm_pool.release(self.jvm_of(node.id) for node in started)
+        for node in started:
+            node.jvm = None
 
     def stop(self) -> None:
         """Stop the running nodes gracefully, brokers before controllers.

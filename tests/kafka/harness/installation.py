@@ -6,7 +6,7 @@ import shutil
 import subprocess
 import tempfile
 import zipfile
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from xml.sax.saxutils import escape
 
@@ -31,8 +31,11 @@ class Kafka:
 
     def command(self, main: str, *options: str) -> list[str]:
         """Return the command line of a small JVM that runs the class `main`."""
+        if self.archive.exists():
+            options = (f"-XX:SharedArchiveFile={self.archive}", *options)
         return [
             str(self.java.program),
+            *("-Xlog:disable", "-Xlog:all=warning:stderr"),
             *("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
             *("-Djava.awt.headless=true", "-Djava.net.preferIPv4Stack=true"),
             *options,
@@ -40,6 +43,12 @@ class Kafka:
             os.pathsep.join(map(str, self.jars)),
             main,
         ]
+
+    def with_jars_of(self, other: Kafka) -> Kafka:
+        """Append the jars that only `other` has. A longer class path keeps the archive valid."""
+        names = {jar.name for jar in self.jars}
+        added = (jar for jar in other.jars if jar.name not in names)
+        return replace(self, jars=(*self.jars, *added))
 
 
 def install(release: Release) -> Kafka:

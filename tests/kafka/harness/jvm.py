@@ -34,13 +34,14 @@ class Jvm:
     """A JVM with Kafka's class path that logs to `log`, and never outlives this process."""
 
     def __init__(self, kafka: Kafka, log: Path, *options: str) -> None:
+        self.kafka = kafka
         self.log = log
+        self.options = options
+        self.has_failed = False  # If so, a half-started server may have left threads or sockets.
+        self.unread_replies = 0
         logger_options = [
             f"-Dorg.slf4j.simpleLogger.{name}={value}" for name, value in _LOGGER_OPTIONS.items()
         ]
-        options = ("-Xlog:disable", "-Xlog:all=warning:stderr", *options)
-        if kafka.archive.exists():
-            options = (f"-XX:SharedArchiveFile={kafka.archive}", *options)
         with log.open("ab") as output:
             self._process = subprocess.Popen(
                 kafka.command("Driver", *options, *logger_options),
@@ -71,6 +72,7 @@ class Jvm:
             self._process.stdin.write("\t".join(map(str, command)) + "\n")
         except OSError:
             raise self._error_with_log("has exited") from None
+        self.unread_replies += 1
 
     def read_reply(self, seconds: float = REPLY_SECONDS) -> str:
         """Return the JVM's next reply: "" or "ok<TAB>VALUE" on success, else the error message."""
@@ -81,6 +83,8 @@ class Jvm:
             raise self._error_with_log(f"did not reply within {seconds} s") from None
         if not reply:
             raise self._error_with_log("died")
+        self.unread_replies -= 1
+        self.has_failed |= reply.startswith("error\t")
         return "" if reply == "ok" else reply.removeprefix("error\t")
 
     def jmx_value(self, bean: str, attribute: str = "Value") -> int:

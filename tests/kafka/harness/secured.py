@@ -37,6 +37,7 @@ def secured_cluster(
     directory: Path,
     settings: Settings = NO_SETTINGS,
     internal: tuple[str, int] | None = None,
+    java_options: tuple[str, ...] = (),
 ) -> Iterator[SecuredCluster]:
     """Run one combined node with SASL_SSL (SCRAM, PLAIN), mutual TLS and StandardAuthorizer.
 
@@ -61,6 +62,7 @@ def secured_cluster(
         defaults["listener.security.protocol.map"] += ",INTERNAL:SSL"
     users = [f"SCRAM-SHA-512=[name={name},password={PASSWORD}]" for name in ("admin", "auditor")]
     node = Node(1, {**defaults, **settings}, directory / "node-1", sasl_port, tuple(users))
+    node.java_options = java_options
     trust = {"ssl.ca.location": str(authority.certificate)}
     admin = _sasl_client("SCRAM-SHA-512", "admin", trust)
     with running(Cluster(kafka, [node], admin)) as cluster:

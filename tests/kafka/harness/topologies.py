@@ -25,12 +25,12 @@ class NodeSpec(NamedTuple):
 
 @contextmanager
 def running(cluster: Cluster) -> Iterator[Cluster]:
-    """Start a cluster, and kill its nodes on exit."""
+    """Start a cluster, and discard its nodes on exit."""
     try:
         cluster.start()
         yield cluster
     finally:
-        cluster.kill_all()
+        cluster.discard()
 
 
 @contextmanager
