@@ -256,9 +256,9 @@ class TestRules:
 @pytest.mark.slow
 def test_every_setting_that_a_rule_is_about_is_explained() -> None:
     keys = {key for scope in ("broker", "topic") for key in settings.keys(scope)}
-    keys = {key for key in keys if "." in key and any(rule.mentions(key) for rule in RULES)}
+    unexplained = sorted(key for key in keys - {*settings.known_keys()} if "." in key)
 
-    assert sorted(keys - {*settings.known_keys()}) == []
+    assert [key for key in unexplained if any(rule.mentions(key) for rule in RULES)] == []
 
 
 class TestVariables:

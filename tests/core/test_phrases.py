@@ -253,7 +253,8 @@ def test_every_text_has_a_korean_form() -> None:
 def test_no_sentence_of_ours_is_passed_verbatim() -> None:
     sentences = []
     for path in PACKAGE.rglob("*.py"):
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+        source = path.read_text(encoding="utf-8")
+        for node in ast.walk(ast.parse(source)) if "verbatim(" in source else ():
             match node:
                 case ast.Call(func=ast.Name("verbatim"), args=[argument]):
                     sentences += PROSE.findall(literal_text(argument))

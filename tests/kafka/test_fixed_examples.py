@@ -1,4 +1,4 @@
-"""Compose's loader and Kafka accept the files that `kafkalint fix` has edited.
+"""`fix` resolves findings without causing others, and Compose's loader and Kafka accept its edits.
 
 The inputs are the rules' examples of bad configurations. Each is fixed once by the rule that it
 belongs to, and once by all rules together.
@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 import compose_loader
 import pytest
+from directories import Tree
 from fixes.deployments import EVERYTHING, Deployment, deployments
 from harness.jvm import Jvm
 from harness.pytest_support import add_to_summary, require_kafka
@@ -20,8 +21,12 @@ from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 
 from kafkalint import audit
 from kafkalint.engine.rules import catalogue
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 from kafkalint.model import Node
+
+DEPLOYMENTS = [*deployments(catalogue.built_in())]
+assert DEPLOYMENTS
 
 COMPOSE_FILES = ("compose.yml", "compose.override.yml", "stack.yml")
 ZOOKEEPER_CONNECT = "zookeeper.connect=zk.example.com:2181\n"
@@ -45,29 +50,83 @@ type NodeFile = tuple[Variant, str]
 """A variant, and the server.properties of one of its nodes."""
 
 
+type Contents = Mapping[str, bytes]
+"""The content of each edited file, by path."""
+
+
 @pytest.fixture(scope="module")
-def variants(directory: Path) -> list[Variant]:
+def edits_by_own_rule() -> dict[str, Contents]:
+    """Return the edits that earlier tests have made, by the name of their deployment."""
+    return {}
+
+
+def fix(deployment: Deployment, *select: str) -> rounds.Outcome:
+    return rounds.fix(lambda contents: deployment.audit(contents, *select), EVERYTHING)
+
+
+@pytest.mark.parametrize("deployment", DEPLOYMENTS, ids=lambda deployment: deployment.name)
+def test_fix_resolves_the_example_without_new_findings(
+    tree: Tree, edits_by_own_rule: dict[str, Contents], deployment: Deployment
+) -> None:
+    rule, example, files, name = deployment
+    tree(files)
+
+    fixed = fix(deployment, rule.id)  # A pedantic rule runs only if selected.
+
+    edits_by_own_rule[name] = fixed.contents
+    rule_findings = fixed.first.active
+    if not rule_findings:
+        assert not deployment.is_as_written
+        pytest.skip("the rule does not find it in this format")
+    is_staged = all(finding.fix_template.is_staged(finding.subjects) for finding in rule_findings)
+    is_as_written = files.keys() == example.files.keys()
+    # An example that needs a manual fix may become fixable when converted to another format.
+    if is_staged or (example.by_hand and (is_as_written or not fixed.contents)):
+        assert fixed.contents == {}
+        return
+    assert fixed.contents
+    before = deployment.check({})
+    assert before.crashes == fixed.left.crashes == []
+    assert [finding.message for finding in fixed.left.active] == []
+    known = {f.name: f.severity for f in sorted(before.active, key=lambda f: f.severity)}
+    after = deployment.check(fixed.contents).active
+    new = [finding for finding in after if finding.severity > known.get(finding.name, 0)]
+    assert [finding.message for finding in new if finding.severity > Severity.LOW] == []
+    for path, content in fixed.contents.items():
+        assert {*comments(content.decode())} <= {*comments(files[path])}
+        assert (b"\r\n" in content) == ("\r\n" in files[path])
+
+
+def comments(text: str) -> list[str]:
+    """Return the text after the last "#" of each line that has one."""
+    return [line.rpartition("#")[2] for line in text.splitlines() if "#" in line]
+
+
+@pytest.fixture(scope="module")
+def variants(directory: Path, edits_by_own_rule: dict[str, Contents]) -> list[Variant]:
     """Write each rule's bad examples to disk before and after fixes, and return the copies."""
     return [
         variant
-        for number, deployment in enumerate(deployments(catalogue.built_in()))
-        for variant in _variants(deployment, directory / str(number))
+        for number, deployment in enumerate(DEPLOYMENTS)
+        for variant in _variants(
+            deployment, directory / str(number), edits_by_own_rule.get(deployment.name)
+        )
     ]
 
 
-def _variants(deployment: Deployment, directory: Path) -> Iterator[Variant]:
+def _variants(
+    deployment: Deployment, directory: Path, own_edits: Contents | None
+) -> Iterator[Variant]:
     files = {path: text.encode() for path, text in deployment.files.items()}
     before = _write_files(Variant(deployment, "before", directory / "before"), files)
     yield before
-    selections = {"fixed": (deployment.rule.id,)}
-    if deployment.is_as_written:
-        selections["all fixed"] = ()
-    for name, select in selections.items():
-        with contextlib.chdir(before.directory):
-            fixed = rounds.fix(lambda new, ids=select: deployment.audit(new, *ids), EVERYTHING)
-        if fixed.contents:
-            variant = Variant(deployment, name, directory / name)
-            yield _write_files(variant, {**files, **fixed.contents})
+    with contextlib.chdir(before.directory):
+        if own_edits is None:
+            own_edits = fix(deployment, deployment.rule.id).contents
+        all_edits = fix(deployment).contents if deployment.is_as_written else {}
+    for name, edits in (("fixed", own_edits), ("all fixed", all_edits)):
+        if edits:
+            yield _write_files(Variant(deployment, name, directory / name), {**files, **edits})
 
 
 def _write_files(variant: Variant, files: Mapping[str, bytes]) -> Variant:

@@ -1013,7 +1013,7 @@ def test_cached_wheels_need_no_index_and_are_verified(runner: Runner, project: P
         later.installed = {}
         return later.run(project, environment=environment, fail_on="never", cache="true")
 
-    saved = run().used_actions["actions/cache/save"]
+    saved = runner.run(project, fail_on="never", cache="true").used_actions["actions/cache/save"]
     wheels = list(Path(saved["path"]).iterdir())
     assert {wheel.suffix for wheel in wheels} == {".whl"}
 

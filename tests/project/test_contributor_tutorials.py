@@ -83,7 +83,9 @@ def test_tutorial_passes_its_tests(heading: str, project: Path) -> None:
 
 
 @pytest.mark.conformance
-def test_tutorials_pass_the_style_and_type_checks(project: Path) -> None:
+def test_tutorials_pass_the_style_and_type_checks(checkout: Path, project: Path) -> None:
+    if (checkout / ".mypy_cache").is_dir():  # mypy then checks only what the tutorials affect
+        shutil.copytree(checkout / ".mypy_cache", project / ".mypy_cache")
     for heading in TUTORIALS:
         apply_tutorial(project, heading)
 

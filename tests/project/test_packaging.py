@@ -54,7 +54,7 @@ def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     directory = tmp_path_factory.mktemp("environment")
     run_program(sys.executable, "-m", "venv", directory, cwd=directory)
     python = directory / "bin/python"
-    run_program(python, "-m", "pip", "install", "--quiet", "--no-compile", wheel, cwd=directory)
+    run_program(python, "-m", "pip", "install", "--quiet", wheel, cwd=directory)
     return python
 
 

@@ -46,9 +46,13 @@ def test_nonsense_texts_give_the_same_findings_severities_and_edits(
 ) -> None:
     text = yaml.dump(nonsense(rule.prose), Dumper=yaml.CSafeDumper, sort_keys=False)
     reworded = Rule(rule.path, rule.group, text)
+    audited = []
     for code in rule.codes:
         example = examples.failing_example(rule, code)
         assert example is not None
+        if example in audited:
+            continue
+        audited.append(example)
         (tmp_path / code).mkdir()
         monkeypatch.chdir(tmp_path / code)
 

@@ -24,15 +24,17 @@ def write(directory: Path, files: Mapping[str, str]) -> None:
 
 def git(*arguments: str, directory: Path | str = ".") -> str:
     """Run Git in `directory` and return its output. Raises CalledProcessError if Git fails."""
+    command = ["git", "-c", "maintenance.auto=false", *arguments]
     return subprocess.check_output(
-        ["git", *arguments], cwd=directory, stderr=subprocess.DEVNULL, text=True
+        command, cwd=directory, stderr=subprocess.DEVNULL, text=True
     ).strip()
 
 
 def commit(directory: Path | str = ".") -> str:
     """Commit all files in `directory`, creating the repository if needed, and return the hash."""
     _reject_checkout(directory)
-    git("init", "-qb", "main", directory=directory)
+    if not Path(directory, ".git").exists():
+        git("init", "-qb", "main", directory=directory)
     git("add", "-A", directory=directory)
     git("commit", "-q", "--allow-empty", "-m", "Add a broker", directory=directory)
     return git("rev-parse", "HEAD", directory=directory)
