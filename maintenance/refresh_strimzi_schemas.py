@@ -2,7 +2,8 @@
 
     python maintenance/refresh_strimzi_schemas.py CLONE
 
-CLONE is a clone of strimzi/strimzi-kafka-operator with its tags.
+CLONE is a clone of strimzi/strimzi-kafka-operator with its tags. Afterwards, `.ci/run --all`
+compares the result with Kubernetes' API server.
 
 The schemas of all releases are merged, and equal definitions are stored once. A definition lists
 its `types`, enum `values`, `fields`, `required` fields and other `constraints`, which are members

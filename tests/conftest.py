@@ -19,9 +19,13 @@ from real_kafka_summary import (  # noqa: F401
 
 from kafkalint.core import limits
 
+pytest_plugins = ["file_durations"]
+
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 # Virtual environments that tests create get the pinned versions too.
 os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))
+# They import a small part of what they install, so compiling it all would be wasted.
+os.environ.setdefault("PIP_COMPILE", "false")
 # Ignore the user's Git configuration, which may lack a name or sign every commit.
 os.environ |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
 os.environ |= {f"GIT_{role}_NAME": "ops" for role in ("AUTHOR", "COMMITTER")}

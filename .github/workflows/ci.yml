@@ -14,22 +14,24 @@ concurrency:
 
 jobs:
   test:
-    name: Tests on Python ${{ matrix.python }}
+    name: Tests and linters
     runs-on: ubuntu-latest
-    strategy:
-      fail-fast: false
-      matrix:
-        python: ["3.14", "3.15"]
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5
         with:
-          python-version: ${{ matrix.python }}
-      - run: pip install --constraint constraints.txt --editable '.[test]'
-      - run: pytest -n auto --cov=kafkalint --cov-report=
-      - run: coverage report --format=markdown --skip-covered >>"$GITHUB_STEP_SUMMARY"
+          python-version: "3.15"
+      - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5
+        with:
+          python-version-file: .python-version
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      # The runner's image supplies Java, Maven, Go, npm and Chromium.
+      - run: .ci/run
 
   other-systems:
     name: Quick tests on ${{ matrix.os }}
@@ -55,24 +57,3 @@ jobs:
       # The runner has compilers, which would hide a missing wheel.
       - run: "pip install --only-binary :all: --constraint constraints.txt --editable '.[test]'"
       - run: pytest -n auto -m 'not (slow or conformance)'
-
-  lint-and-conformance:
-    name: Linters and conformance tests
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
-        with:
-          persist-credentials: false
-      - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5
-        with:
-          python-version: "3.15"
-      - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5
-        with:
-          python-version-file: .python-version
-      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with:
-          init-shell: none
-      # The runner's image supplies Java, Maven, Go, npm and Chromium.
-      - run: .ci/install-tools
-      - run: .ci/run

@@ -16,16 +16,16 @@ from harness.tools import Tools
 
 HERE = Path(__file__).parent
 SLOWEST_FILES = (
+    "test_fixing_running_clusters.py",
+    "test_fixed_examples.py",
     "test_live_misconfigurations.py",
-    "test_live_states.py",
-    "test_node_failures.py",
-    "test_live_reading.py",
+    "test_startup_validation.py",
 )
 
 
 @pytest.hookimpl(tryfirst=True)  # The marks must exist before `-m` selects by them.
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the tests in tests/kafka, and run them first: they mostly wait and use little CPU."""
+    """Mark the tests in tests/kafka, and run the slowest files first, so that none ends alone."""
     for item in items:
         if item.path.is_relative_to(HERE):
             item.add_marker(pytest.mark.kafka)
@@ -54,9 +54,9 @@ def kafka39() -> Kafka:
 
 
 @pytest.fixture(scope="session")
-def tools(tmp_path_factory: pytest.TempPathFactory) -> Tools:
+def tools(newest_kafka: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Tools:
     """Return a runner for Kafka's command-line tools."""
-    return Tools(require_kafka(TOOLS), tmp_path_factory.mktemp("bin"))
+    return Tools(newest_kafka.with_jars_of(require_kafka(TOOLS)), tmp_path_factory.mktemp("bin"))
 
 
 @pytest.fixture(scope="session")

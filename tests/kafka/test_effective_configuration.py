@@ -35,6 +35,8 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Node
 from kafkalint.model.facts.settings import effective
 
+pytestmark = pytest.mark.source_comparison
+
 TIMEOUT = 120
 DUMMY_PORTS = (9092, 9094, 9093)  # only validated, never bound
 RANDOM_CONFIGURATIONS = 4  # for each mode of each release

@@ -21,6 +21,8 @@ from kafkalint.knowledge.images import naming
 from kafkalint.syntax import properties
 from kafkalint.syntax.text import Text
 
+pytestmark = pytest.mark.source_comparison
+
 DEFAULT_FILE = "process.roles=broker,controller\nnode.id=1\nnum.partitions=1\n"
 MOUNTED_FILE = "node.id=7\nnum.partitions=3\nlog.dirs=/mounted\n"
 NAME_PARTS = "A B AB NAME SSL SASL KAFKA CFG 256 SCRAM JMX OPTS VERSION LOG4J HEAP".split()
@@ -49,7 +51,7 @@ class Wrapper:
         """Run the wrapper's `setup`, which writes server.properties and formats the storage."""
         if mounted:
             (self._directories["mounted"] / "server.properties").write_text(mounted)
-        command = self._kafka.command("kafka.docker.KafkaDockerWrapper", "-Xlog:disable")
+        command = self._kafka.command("kafka.docker.KafkaDockerWrapper")
         command.append("setup")
         for name, path in self._directories.items():
             command += [f"--{name}-configs-dir", str(path)]

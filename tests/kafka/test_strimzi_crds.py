@@ -143,6 +143,7 @@ def disagreement(server: ApiServer, resource: Manifest, others: list[Manifest]) 
     return "" if is_reported == has_unknown_field else "disagrees about an unknown field"
 
 
+@pytest.mark.source_comparison
 @pytest.mark.parametrize("api", STRIMZI)
 @pytest.mark.parametrize("kind", [resource["kind"] for resource in RESOURCES])
 def test_findings_agree_with_a_dry_run(servers: dict[str, ApiServer], kind: str, api: str) -> None:

@@ -78,6 +78,7 @@ def comparison(kafka: Kafka, tmp_path: Path) -> Iterator[Comparison]:
         yield Comparison(kafka, tmp_path, jvm)
 
 
+@pytest.mark.source_comparison
 def test_single_values(comparison: Comparison) -> None:
     release = comparison.kafka.release
     cases = [*single_value_cases(release)]
@@ -95,6 +96,7 @@ def test_single_values(comparison: Comparison) -> None:
     assert comparison.disagreements == []
 
 
+@pytest.mark.source_comparison
 def test_combined_values(comparison: Comparison) -> None:
     release = comparison.kafka.release
     cases = [*combined_value_cases(release)]
@@ -104,6 +106,7 @@ def test_combined_values(comparison: Comparison) -> None:
     assert comparison.disagreements == []
 
 
+@pytest.mark.source_comparison
 def test_nonexistent_setting_is_ignored(comparison: Comparison) -> None:
     release = comparison.kafka.release
     unknown_keys = [
