@@ -18,6 +18,7 @@ from real_kafka_summary import (  # noqa: F401
 )
 
 from kafkalint.core import limits
+from kafkalint.workspace.git import tree as git_tree
 
 pytest_plugins = ["file_durations"]
 
@@ -138,6 +139,11 @@ def multitool() -> Multitool:
 def pytest_sessionstart() -> None:
     """Raise the limit of memory, which is meant for one command, in a process that runs many."""
     limits.MAX_PROCESS_BYTES = 6 << 30
+
+
+def pytest_runtest_setup() -> None:
+    """Forget Git's trees: a test can have the directory and the commits of an earlier one."""
+    git_tree.cache_clear()
 
 
 def pytest_collection_finish() -> None:

@@ -21,8 +21,6 @@ from kafkalint.knowledge.images import naming
 from kafkalint.syntax import properties
 from kafkalint.syntax.text import Text
 
-pytestmark = pytest.mark.source_comparison
-
 DEFAULT_FILE = "process.roles=broker,controller\nnode.id=1\nnum.partitions=1\n"
 MOUNTED_FILE = "node.id=7\nnum.partitions=3\nlog.dirs=/mounted\n"
 NAME_PARTS = "A B AB NAME SSL SASL KAFKA CFG 256 SCRAM JMX OPTS VERSION LOG4J HEAP".split()
@@ -127,6 +125,7 @@ def wrapper(kafka: Kafka, tmp_path: Path) -> Wrapper:
     return Wrapper(kafka, tmp_path)
 
 
+@pytest.mark.source_comparison
 def test_variable_names_map_to_keys(kafka: Kafka, wrapper: Wrapper) -> None:
     """Each variable's value is its own name, so the file shows which key it became."""
     names = {*real_names(kafka), *odd_names()} - {""}
@@ -145,6 +144,7 @@ def test_variable_names_map_to_keys(kafka: Kafka, wrapper: Wrapper) -> None:
     )
 
 
+@pytest.mark.source_comparison
 def test_prefix_inside_a_variable_name(kafka: Kafka, wrapper: Wrapper) -> None:
     variables = {"KAFKA_KAFKA_METRICS_REPORTERS": "twice", "KAFKA_A_KAFKA_B": "inside"}
     actual = wrapper.settings(variables)
@@ -152,21 +152,25 @@ def test_prefix_inside_a_variable_name(kafka: Kafka, wrapper: Wrapper) -> None:
     assert ("kafka.metrics.reporters" in actual) == kafka.release.is_at_least("4.0")
 
 
+@pytest.mark.source_comparison
 def test_variable_values_are_parsed_as_properties(kafka: Kafka, wrapper: Wrapper) -> None:
     variables = {f"KAFKA_VALUE_{number}": text for number, text in enumerate(VALUES)}
     assert predicted_settings(kafka, variables) == wrapper.settings(variables)
 
 
+@pytest.mark.source_comparison
 def test_variables_over_a_mounted_file(kafka: Kafka, wrapper: Wrapper) -> None:
     variables = {"KAFKA_NUM_PARTITIONS": "12", "KAFKA_BROKER_RACK": "r1"}
     actual = wrapper.settings(variables, MOUNTED_FILE)
     assert predicted_settings(kafka, variables, MOUNTED_FILE) == actual
 
 
+@pytest.mark.source_comparison
 def test_a_mounted_file_alone(kafka: Kafka, wrapper: Wrapper) -> None:
     assert predicted_settings(kafka, {}, MOUNTED_FILE) == wrapper.settings({}, MOUNTED_FILE)
 
 
+@pytest.mark.source_comparison
 def test_one_variable_drops_the_shipped_file(kafka: Kafka, wrapper: Wrapper) -> None:
     """Even KAFKA_JMX_PORT, which is no broker setting, makes the image drop its default file."""
     variables = {"KAFKA_JMX_PORT": "9999"}
@@ -174,6 +178,7 @@ def test_one_variable_drops_the_shipped_file(kafka: Kafka, wrapper: Wrapper) -> 
     assert predicted_settings(kafka, variables) == {}
 
 
+@pytest.mark.source_comparison
 def test_default_file_applies_without_setting_variables(kafka: Kafka, wrapper: Wrapper) -> None:
     """KAFKA_OPTS keeps the default file: a stand-in for the wrapper, the real one in kafkalint."""
     variables = {"KAFKA_OPTS": "-Dx=y"}

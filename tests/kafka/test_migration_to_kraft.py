@@ -117,7 +117,9 @@ def test_printed_steps_keep_every_record_and_the_acls(
 ) -> None:
     administrator = Administrator(cluster, newest_kafka, tools, ANSWERS)
     as_writer = Cluster(cluster.kafka, cluster.brokers, login("writer"))
-    with workload(as_writer, "orders", {"enable.idempotence": True}) as clients:
+    # A broker that does not know the new topic yet would deny the writer its creation.
+    producer = {"enable.idempotence": True, "allow.auto.create.topics": False}
+    with workload(as_writer, "orders", producer) as clients:
         for expected in STEPS_AND_PHASES:
             answer = administrator.ask()
             assert (answer["next"], answer["phase"]) == expected

@@ -73,6 +73,11 @@ class Node:
     def is_controller(self) -> bool:
         return "controller" in self.properties.get("process.roles", "")
 
+    @property
+    def has_relative_data_directory(self) -> bool:
+        directories = self.properties.get("log.dirs", str(self.directory)).split(",")
+        return not all(Path(directory).is_absolute() for directory in directories)
+
     def write(self) -> None:
         self.directory.mkdir(parents=True, exist_ok=True)
         self.properties.setdefault("log.dirs", str(self.directory / "data"))
@@ -235,7 +240,9 @@ class Cluster:
         pending = []
         for node in map(self.nodes.__getitem__, ids):
             node.directory.mkdir(parents=True, exist_ok=True)
-            node.jvm = jvm_pool.acquire(self.kafka, node.directory / "log", *node.java_options)
+            # A reused JVM has the working directory of an earlier node.
+            start_jvm = Jvm if node.has_relative_data_directory else jvm_pool.acquire
+            node.jvm = start_jvm(self.kafka, node.directory / "log", *node.java_options)
             pending.append((node.jvm, self._send_start_commands(node, node.jvm)))
         for jvm, commands in pending:
             for command in commands:
@@ -286,7 +293,7 @@ class Cluster:
             self.jvm_of(node_id).kill()
 
     def discard(self) -> None:
-        """End all nodes for good, without a graceful shutdown. Later clusters get their JVMs."""
+        """End all nodes without handing over their partitions. Later clusters get their JVMs."""
         started = [node for node in self.nodes.values() if node.jvm]
         self.kill(*(node.id for node in started if not node.is_kraft))
         jvm_pool.release(self.jvm_of(node.id) for node in started)

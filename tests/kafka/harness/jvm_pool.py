@@ -1,7 +1,7 @@
 """Reuse the JVMs of finished clusters for later nodes, as Kafka's own integration tests do.
 
-A new JVM spends most of its processor time on loading and compiling Kafka's classes. A later node
-inherits only those: it has its own settings, ports, data and log.
+A new JVM spends most of its processor time on loading and compiling Kafka's classes. A later node has
+its own settings, ports, data and log. The JVM's own warnings still go to the first node's log.
 """
 
 import contextlib
@@ -18,7 +18,7 @@ _idle_jvms: list[Jvm] = []
 
 def acquire(kafka: Kafka, log: Path, *options: str) -> Jvm:
     """Return a JVM that runs no server and logs to `log`. One with options is always new."""
-    jvm = next((idle for idle in _idle_jvms if idle.kafka == kafka), None)
+    jvm = next((idle for idle in _idle_jvms if idle.kafka == kafka and idle.is_running), None)
     if jvm is None or options:
         return Jvm(kafka, log, *options)
     _idle_jvms.remove(jvm)
