@@ -1,10 +1,11 @@
 """`kafkalint upgrade` finds the phase and the next step, and claims no more than it can prove."""
 
 import json
+from functools import partial
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import CHECKOUT, write
 from invocation import run_cli
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -297,6 +298,78 @@ def test_unread_file_leaves_only_steps_that_can_be_undone(brokers, controllers, 
     assert bool(cluster["edits"]) == is_offered
 
 
+def test_unread_file_makes_only_the_nearest_cluster_unknown():
+    write_nodes([KRAFT], [FINAL] * 2)
+    files = {
+        "other/compose.yml": COMBINED.replace("IMAGE", "bitnamilegacy/kafka:3.9.0"),
+        "other/compose.kafka.yml": "services:\n  kafka: {image: apache/kafka:3.9.1\n",
+    }
+    write(Path(), files)
+
+    clusters = run_cli("upgrade", "--kafka-version=3.9", "--format=json").json["clusters"]
+
+    assert sorted((cluster["result"], cluster["next"] or "") for cluster in clusters) == [
+        ("unknown", ""),
+        ("unknown", "release"),
+    ]
+
+
+def test_script_that_may_change_the_quorum_withholds_the_step():
+    write_nodes([KRAFT], [FINAL] * 2)
+    assert upgrade()[1]["next"] == "release"
+    command = "kafka-storage.sh format --standalone -t $ID -c controller.properties\n"
+    write(Path(), {f"prod/c{number}/format.sh": command for number in (3000, 3001)})
+
+    _, cluster, _ = upgrade()
+
+    assert (cluster["result"], cluster["next"]) == ("unknown", None)
+
+
+def test_broker_that_is_down_withholds_the_step():
+    stored = json.loads((CHECKOUT / "tests/stored/0.3.0/migration-snapshot.json").read_bytes())
+    del stored["brokers"][0]
+    write(Path(), {"cluster.json": json.dumps(stored)})
+
+    _, cluster, _ = upgrade("--from-snapshot cluster.json")
+
+    assert cluster["next"] is None
+    assert "broker 1" in " ".join(cluster["unknown"])
+
+
+@pytest.mark.parametrize(("release", "result"), [("3.9.0", "unknown"), ("4.0.0", "ready")])
+def test_unread_settings_matter_until_the_target_is_installed(release, result):
+    compose = COMBINED.replace("IMAGE", f"bitnamilegacy/kafka:{release}")
+    write(Path(), {"compose.yml": compose + "    env_file: missing.env\n"})
+
+    _, cluster, _ = upgrade("")
+
+    is_installed = result == "ready"
+    assert cluster["result"] == result
+    assert ("missing.env" in str(cluster["unknown"])) != is_installed
+    assert (cluster["not_checked"] == []) == is_installed
+
+
+@pytest.mark.parametrize(
+    ("name", "release", "step"),
+    [
+        ("authorizer.AclAuthorizer", "3.9", "brokers-to-kraft"),
+        ("auth.SimpleAclAuthorizer", "2.8", "release-3.9"),
+    ],
+)
+def test_old_authorizer_is_listed_under_the_step_that_replaces_it(name, release, step):
+    write_nodes([f"{OLD}authorizer.class.name=kafka.security.{name}\n"])
+
+    _, _, [finding] = upgrade(f"--kafka-version {release}")
+
+    assert (finding["rule"], finding["step"]) == ("authorizer-misplaced", step)
+
+
+def test_old_release_in_kraft_mode_is_blocked():
+    write_nodes([KRAFT], [FINAL] * 2)
+
+    assert upgrade("--kafka-version 3.2")[1]["result"] == "blocked"
+
+
 @pytest.mark.parametrize("output", ["--format=text", "--format=json", "--lang=ko"])
 def test_no_secret_is_printed(output):
     secrets = (
@@ -382,3 +455,77 @@ def test_snapshot_excludes_paths():
     write(Path(), {"cluster.json": json.dumps({"version": 1})})
 
     assert run_cli("upgrade", ".", "--from-snapshot=cluster.json").status == 2
+
+
+ACLS = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer\nsuper.users=User:admin\n"
+TLS = "listeners=CONTROLLER://:9093\nlistener.security.protocol.map=CONTROLLER:SSL\n"
+TLS += "inter.broker.listener.name=CONTROLLER\nssl.keystore.location=/etc/kafka/{id}.p12\n"
+IN_COMPOSE = """\
+services:
+  kafka:
+    image: confluentinc/cp-kafka:7.9.0
+    environment: {KAFKA_BROKER_ID: 1, KAFKA_ZOOKEEPER_CONNECT: "zk:2181"}
+"""
+
+
+def nodes(brokers, controllers=(), release="3.9"):
+    return partial(write_nodes, brokers, controllers), f"--kafka-version {release} --to 4.4"
+
+
+def strimzi(mode, release, operator):
+    return partial(write_strimzi, mode, release, operator), "--to 4.4"
+
+
+def file(name, text):
+    return partial(write, Path(), {name: text}), ""
+
+
+SITUATIONS = {
+    "Kafka 0.10": nodes([OLD], release="0.10.2"),
+    "Kafka 2.8": nodes([OLD, OLD + "inter.broker.protocol.version=2.8"], release="2.8"),
+    "old protocol": nodes([OLD + "inter.broker.protocol.version=3.8"]),
+    "ZooKeeper": nodes([OLD + ACLS] * 2),
+    "taken name, port and ID": nodes([OLD + TLS, (OLD + TLS).replace("{id}", "3001")]),
+    "controllers wait": nodes([JOINED, OLD], [MIGRATING] * 2),
+    "hybrid": nodes([KRAFT, JOINED + ACLS], [MIGRATING] * 2),
+    "dual write": nodes([KRAFT], [MIGRATING, FINAL]),
+    "unread controllers": nodes([KRAFT]),
+    "KRaft 3.9": nodes([KRAFT], [FINAL] * 2),
+    "KRaft 4.4": nodes([KRAFT], [FINAL] * 2, "4.4"),
+    "Compose": file("compose.yml", IN_COMPOSE),
+    "MSK 3.6": file("main.tf", MSK.replace("RELEASE", "3.6.0")),
+    "MSK 3.9": file("main.tf", MSK.replace("RELEASE", "3.9.x")),
+    "Strimzi 0.41": strimzi("disabled", "3.7.0", "0.41.0"),
+    "Strimzi 0.44": strimzi("disabled", "3.7.0", "0.44.0"),
+    "Strimzi 0.45": strimzi("disabled", "3.9.0", "0.45.0"),
+    "Strimzi migrates": strimzi("migration", "3.9.0", "0.45.0"),
+    "Strimzi 0.47": strimzi("enabled", "3.9.0", "0.47.0"),
+    "Strimzi 0.51": strimzi("enabled", "4.2.0", "0.51.0"),
+    "Strimzi without a pin": strimzi("enabled", "3.9.0", "main"),
+}
+
+
+def instructions(cluster):
+    yield f"{cluster['result']}, next: {cluster['next']}"
+    for edit in cluster["edits"]:
+        yield edit["text"]
+        yield from (f"  at {item['path']}:{item['line']}" for item in edit["locations"])
+        yield from (f"  + {line}" for line in edit["set"])
+        yield from (f"  - {key}" for key in edit["remove"])
+    yield from (f"unknown: {text}" for text in cluster["unknown"])
+    yield from (f"not checked: {text}" for text in cluster["not_checked"])
+
+
+@pytest.mark.slow
+def test_instructions_are_the_expected_ones(update, tmp_path, monkeypatch):
+    lines = []
+    for name, (write_files, options) in SITUATIONS.items():
+        (tmp_path / name).mkdir()
+        monkeypatch.chdir(tmp_path / name)
+        write_files()
+        lines += [f"# {name}", *instructions(upgrade(options)[1]), ""]
+
+    expected = Path(__file__).with_name("upgrade_instructions.txt")
+    if update:
+        expected.write_text("\n".join(lines), encoding="utf-8", newline="")
+    assert "\n".join(lines) == expected.read_text(encoding="utf-8")
