@@ -364,6 +364,19 @@ def test_old_authorizer_is_listed_under_the_step_that_replaces_it(name, release,
     assert (finding["rule"], finding["step"]) == ("authorizer-misplaced", step)
 
 
+def test_topics_without_brokers_have_no_upgrade():
+    write_nodes([KRAFT], [FINAL] * 2)
+    topic = (
+        'provider "kafka" { bootstrap_servers = ["elsewhere.example.org:9092"] }\n'
+        'resource "kafka_topic" "a" {\nname = "a"\npartitions = 1\nreplication_factor = 3\n}\n'
+    )
+    write(Path(), {"other/main.tf": topic})
+
+    _, cluster, _ = upgrade()
+
+    assert cluster["id"].startswith("prod")
+
+
 def test_old_release_in_kraft_mode_is_blocked():
     write_nodes([KRAFT], [FINAL] * 2)
 
@@ -491,6 +504,8 @@ SITUATIONS = {
     "dual write": nodes([KRAFT], [MIGRATING, FINAL]),
     "unread controllers": nodes([KRAFT]),
     "KRaft 3.9": nodes([KRAFT], [FINAL] * 2),
+    "leftover of ZooKeeper": nodes([KRAFT + "zookeeper.set.acl=true\n"], [FINAL] * 2),
+    "unresolved list": nodes([KRAFT + "log.cleanup.policy=${POLICY}\n"], [FINAL] * 2),
     "KRaft 4.4": nodes([KRAFT], [FINAL] * 2, "4.4"),
     "Compose": file("compose.yml", IN_COMPOSE),
     "MSK 3.6": file("main.tf", MSK.replace("RELEASE", "3.6.0")),
@@ -505,8 +520,11 @@ SITUATIONS = {
 }
 
 
-def instructions(cluster):
+def instructions(cluster, findings):
     yield f"{cluster['result']}, next: {cluster['next']}"
+    for finding in findings:
+        kind = "blocks" if finding["blocks"] else "note for"
+        yield f"{kind} {finding['step']}: {finding['message']}"
     for edit in cluster["edits"]:
         yield edit["text"]
         yield from (f"  at {item['path']}:{item['line']}" for item in edit["locations"])
@@ -523,7 +541,8 @@ def test_instructions_are_the_expected_ones(update, tmp_path, monkeypatch):
         (tmp_path / name).mkdir()
         monkeypatch.chdir(tmp_path / name)
         write_files()
-        lines += [f"# {name}", *instructions(upgrade(options)[1]), ""]
+        _, cluster, findings = upgrade(options)
+        lines += [f"# {name}", *instructions(cluster, findings), ""]
 
     expected = Path(__file__).with_name("upgrade_instructions.txt")
     if update:

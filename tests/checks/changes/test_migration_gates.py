@@ -340,6 +340,16 @@ def test_controllers_need_new_ids(
     assert "node-id-duplicate" in result.new_rules
 
 
+@pytest.mark.slow
+def test_ensemble_that_has_moved_is_not_removed(check_change: CheckChange) -> None:
+    without_servers = property_files(DUAL_WRITE._replace(has_zookeeper=False))
+    head = {path: text.replace("zk-", "keeper-") for path, text in without_servers.items()}
+
+    result = change(check_change, property_files(DUAL_WRITE), head)
+
+    assert REMOVED not in result.comment
+
+
 def test_ansible_finalizes_while_the_zookeeper_role_remains(check_change: CheckChange) -> None:
     def project(nodes: Nodes) -> dict[str, str]:
         files = property_files(nodes)

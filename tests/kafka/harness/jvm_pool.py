@@ -1,7 +1,7 @@
-"""Reuse the JVMs of finished clusters for later nodes, as Kafka's own integration tests do.
+"""Reuse the JVMs of finished clusters for later nodes.
 
-A new JVM spends most of its processor time on loading and compiling Kafka's classes. A later node has
-its own settings, ports, data and log. The JVM's own warnings still go to the first node's log.
+A new JVM spends most of its processor time on loading and compiling Kafka's classes. A later node
+has its own settings, ports, data and log. The JVM's own warnings still go to the first node's log.
 """
 
 import contextlib
