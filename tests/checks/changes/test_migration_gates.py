@@ -350,6 +350,23 @@ def test_ensemble_that_has_moved_is_not_removed(check_change: CheckChange) -> No
     assert REMOVED not in result.comment
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("brokers", "is_refused"), [("ZZZ", True), ("MMM", False)])
+def test_unknown_phase_refuses_only_what_no_possible_phase_permits(
+    check_change: CheckChange, brokers: str, is_refused: bool
+) -> None:
+    def with_unknown_flag(nodes: Nodes) -> dict[str, str]:
+        files = property_files(nodes)
+        path = "prod/controller-1/server.properties"
+        return files | {path: files[path].replace(f"{FLAG}=true", FLAG + "=${MIGRATES}")}
+
+    base = with_unknown_flag(Nodes(brokers, "MMM"))
+
+    result = change(check_change, base, with_unknown_flag(DUAL_WRITE))
+
+    assert (result.status == 1 and SKIPPED in result.comment) == is_refused, result.comment
+
+
 def test_ansible_finalizes_while_the_zookeeper_role_remains(check_change: CheckChange) -> None:
     def project(nodes: Nodes) -> dict[str, str]:
         files = property_files(nodes)
