@@ -298,7 +298,7 @@ def test_unread_file_leaves_only_steps_that_can_be_undone(brokers, controllers, 
     assert bool(cluster["edits"]) == is_offered
 
 
-def test_unread_file_makes_only_the_nearest_cluster_unknown():
+def test_unread_file_withholds_only_the_step_of_the_nearest_cluster():
     write_nodes([KRAFT], [FINAL] * 2)
     files = {
         "other/compose.yml": COMBINED.replace("IMAGE", "bitnamilegacy/kafka:3.9.0"),

@@ -45,7 +45,7 @@ class Kafka:
         ]
 
     def with_jars_of(self, other: Kafka) -> Kafka:
-        """Append the jars that only `other` has. A longer class path keeps the archive valid."""
+        """Return a copy with the jars of `other` appended, which can still use `archive`."""
         names = {jar.name for jar in self.jars}
         added = (jar for jar in other.jars if jar.name not in names)
         return replace(self, jars=(*self.jars, *added))

@@ -17,7 +17,7 @@ _idle_jvms: list[Jvm] = []
 
 
 def acquire(kafka: Kafka, log: Path, *options: str) -> Jvm:
-    """Return a JVM that runs no server and logs to `log`. One with options is always new."""
+    """Return an idle JVM that logs to `log`, or start one if none is idle or it needs options."""
     jvm = next((idle for idle in _idle_jvms if idle.kafka == kafka and idle.is_running), None)
     if jvm is None or options:
         return Jvm(kafka, log, *options)
